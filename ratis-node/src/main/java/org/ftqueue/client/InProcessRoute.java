@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
@@ -70,7 +71,7 @@ final class InProcessRoute implements Route {
         delivering.set(false);
         for (NodeFrame frame = replies.poll(); frame != null && !closed; frame = replies.poll()) {
             if (frame instanceof NodeFrame.Answer answer) {
-                listener.answered(answer.correlation(), answer.outcome());
+                listener.answered(answer.correlation(), RejectionHints.withDetails(answer.outcome()));
             } else if (frame instanceof NodeFrame.Ready ready) {
                 listener.itemReady(ready.correlation(), ready.ticket());
             }

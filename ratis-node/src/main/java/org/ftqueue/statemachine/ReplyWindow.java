@@ -21,7 +21,7 @@ final class ReplyWindow {
     private static final int APPLIED_HEAP_BYTES = 48;
 
     /** An outcome and its optional position, without the hint. */
-    private static final int REJECTED_HEAP_BYTES = 64;
+    private static final int REJECTED_HEAP_BYTES = 72;
 
     /** What belongs to a number stands at the number modulo the length, which is a power of two. */
     private Outcome[] outcomes;

@@ -104,7 +104,12 @@ final class FramedLink implements Route.Listener {
     private void send(NodeFrame frame) {
         WireWriter out = new WireWriter();
         if (frame instanceof NodeFrame.Answer answer) {
-            FrameCodec.answer(out, answer.correlation(), answer.outcome(), details);
+            FrameCodec.answer(
+                    out,
+                    answer.correlation(),
+                    !details && answer.outcome() instanceof Outcome.Rejected refusal
+                            ? new Outcome.Rejected(refusal.position(), refusal.reason(), refusal.hint())
+                            : answer.outcome());
         } else {
             FrameCodec.encode(out, frame);
         }

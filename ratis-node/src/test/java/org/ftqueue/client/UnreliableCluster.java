@@ -26,6 +26,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
@@ -479,7 +480,7 @@ final class UnreliableCluster implements EventThread {
                     && connection > silentConnections
                     && !happens(0.02)
                     && !isLost(Lost.ANSWERS_TO_COMMANDS, submit)) {
-                listener.answered(submit.correlation(), outcome);
+                listener.answered(submit.correlation(), RejectionHints.withDetails(outcome));
                 listener.burstEnded();
             }
         }

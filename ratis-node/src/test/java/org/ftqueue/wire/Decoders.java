@@ -115,6 +115,7 @@ enum Decoders {
             ReplyList::decode,
             Stream.of("datagrams/reply-opened", "datagrams/reply-commands"),
             datagram -> inside(datagram, PacketCodec.REPLY_OVERHEAD_BYTES)),
+    REJECTION_DETAILS("DetailCodec.decode", DetailCodec::decode, Stream.of("details")),
     FOUNDING("Founding.decode", Founding::decode, Stream.of("founding")),
     LEVEL("LevelCodec.decode", LevelCodec::decode, Stream.of("level")),
     STATUS("StatusCodec.decodeStatus", StatusCodec::decodeStatus, Stream.of("reply-status")),

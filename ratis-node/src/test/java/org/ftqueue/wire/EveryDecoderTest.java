@@ -40,6 +40,7 @@ class EveryDecoderTest {
             "ChatCodec.adds",
             "ChatCodec.createsAccount",
             "TaskName.of",
+            "RequestList.wantsDetails",
             "MemberChange.isOne",
             "MemberChange.decode");
 

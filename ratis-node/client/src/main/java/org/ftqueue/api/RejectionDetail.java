@@ -15,7 +15,9 @@ public interface RejectionDetail {
         /** Each ready item waits for an earlier item of its group. */
         GROUPS,
         /** The next items are in a chunk that no node has. An operator must act. */
-        STALLED;
+        STALLED,
+        /** Each ready item is in a paused group of a fair queue. */
+        PAUSED_GROUP;
 
         /** Returns whether a worker that ends with an empty queue should wait for this obstacle to pass. */
         public boolean throttles() {
@@ -37,7 +39,7 @@ public interface RejectionDetail {
      */
     record GroupFull(String label, String group, long held, long limit, long added) implements RejectionDetail {}
 
-    /** Of {@link Reason#ITEM_GONE} or {@link Reason#NO_SUCH_QUEUE} for a status: another queue has the item. From level 6 on. */
+    /** Of {@link Reason#ITEM_GONE} or {@link Reason#NO_SUCH_QUEUE} for a status: another queue has the item. */
     record Moved() implements RejectionDetail {}
 
     /** Of {@link Reason#LEASE_LOST}: the item was cancelled. */
@@ -48,4 +50,33 @@ public interface RejectionDetail {
 
     /** Of {@link Reason#MALFORMED}: the node does not know this operation. */
     record UnknownOperation(int opcode) implements RejectionDetail {}
+
+    /**
+     * Of {@link Reason#ACCESS_DENIED}: the caller lacks a right on a queue.
+     *
+     * @param right as users write it, such as {@code push}
+     * @param queue as the request names it
+     */
+    record MissingRight(String identity, String right, QueueRef queue) implements RejectionDetail {}
+
+    /** Of {@link Reason#NO_SPACE}: one large group of a fair queue takes the space. Its small groups can still push. */
+    record LargeGroup() implements RejectionDetail {}
+
+    /** Of {@link Reason#LIMIT_EXCEEDED}: the item is due in more than 366 days. */
+    record DueTooLate() implements RejectionDetail {}
+
+    /**
+     * Of any reason: this step of a transaction was refused. The rejection may have another detail too.
+     *
+     * @param number counts from 1
+     */
+    record RefusedStep(int number, int steps) implements RejectionDetail {
+        /** Returns the words that the hint has before the step's own hint. */
+        public String prefix() {
+            return "operation " + number + " of " + steps + ": ";
+        }
+    }
+
+    /** Of {@link Reason#NO_SUCH_QUEUE}: the queue that does not exist, as the request names it. */
+    record MissingQueue(QueueRef queue) implements RejectionDetail {}
 }

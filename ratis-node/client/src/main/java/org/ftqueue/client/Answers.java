@@ -1,7 +1,11 @@
 package org.ftqueue.client;
 
+import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.OutcomeUnknownException;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail;
@@ -27,13 +31,20 @@ final class Answers {
         Outcome.Rejected rejected = (Outcome.Rejected) answer.outcome();
         return rejected.reason() == Reason.NO_LEADER
                 ? new UnavailableException(rejected.hint())
-                : new RejectedException(rejected.reason(), rejected.hint());
+                : new RejectedException(rejected);
     }
 
     /** Returns whether the outcome is the refusal of a lease whose item was cancelled. */
     static boolean isCancelled(Outcome outcome) {
         return outcome instanceof Outcome.Rejected refusal
                 && refusal.detail().orElse(null) instanceof RejectionDetail.Cancelled;
+    }
+
+    /** Returns the queue of the refused step as that push names it, which may be by id; empty if the refusal names no push. */
+    static Optional<QueueRef> refusedTarget(Outcome.Rejected refusal, List<QueueCommand> steps) {
+        return refusal.detail(RejectionDetail.RefusedStep.class)
+                .filter(step -> step.number() >= 1 && step.number() <= steps.size())
+                .map(step -> steps.get(step.number() - 1) instanceof QueueCommand.Push push ? push.queue() : null);
     }
 
     /** Returns whether the outcome is a refusal with this reason. */

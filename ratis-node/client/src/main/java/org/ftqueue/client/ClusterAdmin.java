@@ -187,7 +187,7 @@ public final class ClusterAdmin {
                     }
                 }
                 if (!mine) {
-                    throw new RejectedException(refusal.reason(), refusal.hint());
+                    throw new RejectedException(refusal);
                 }
             }
             pause(doubtful, outcome.toString());
@@ -252,7 +252,7 @@ public final class ClusterAdmin {
 
     private static void throwIfRefusedForGood(Outcome outcome) {
         if (outcome instanceof Outcome.Rejected refusal && !refusal.reason().passing()) {
-            throw new RejectedException(refusal.reason(), refusal.hint());
+            throw new RejectedException(refusal);
         }
     }
 

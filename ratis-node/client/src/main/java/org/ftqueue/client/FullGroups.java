@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.RejectionDetail;
-import org.ftqueue.api.RejectionHints;
 
 /**
  * Remembers the tenants whose jobs went back at a full group. Their next jobs do not wait while jobs of others succeed. Alone they do, or
@@ -22,8 +21,8 @@ final class FullGroups {
 
     /** Returns whether the results of other tenants would be accepted. */
     static boolean causes(Outcome.Rejected refusal) {
-        return refusal.detail().orElse(null) instanceof RejectionDetail.GroupFull
-                || RejectionHints.blamesAGroup(refusal);
+        RejectionDetail detail = refusal.detail().orElse(null);
+        return detail instanceof RejectionDetail.GroupFull || detail instanceof RejectionDetail.LargeGroup;
     }
 
     /** Notes that a job of this group was acknowledged. */

@@ -12,9 +12,6 @@ import org.ftqueue.wire.queue.QueueOps;
 
 /** Finds the jobs that a worker with {@link WorkOptions#untilEmpty} leaves behind. Confined to the client's thread. */
 final class LeftJobs {
-    /** Part of the refusal at a fair queue whose ready jobs are all in paused groups, which has no {@link Obstacle}. */
-    private static final String GROUPS_PAUSED = "' is in a paused group;";
-
     private LeftJobs() {}
 
     /**
@@ -27,8 +24,8 @@ final class LeftJobs {
     static CompletableFuture<Void> report(
             Requests client, List<QueueRef> queues, Outcome.Rejected lastTake, Consumer<String> warning) {
         if (queues.size() == 1) {
-            if (lastTake.detail().orElse(null) == Obstacle.PAUSED
-                    || lastTake.hint().contains(GROUPS_PAUSED)) {
+            Obstacle obstacle = lastTake.detail(Obstacle.class).orElse(null);
+            if (obstacle == Obstacle.PAUSED || obstacle == Obstacle.PAUSED_GROUP) {
                 warning.accept("the worker ends, although jobs may wait: " + lastTake.hint());
             }
             return CompletableFuture.completedFuture(null);

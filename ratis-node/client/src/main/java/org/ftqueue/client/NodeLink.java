@@ -266,6 +266,8 @@ final class NodeLink implements Connection.Handler {
             greeted |= frame instanceof NodeFrame.Leader;
             if (frame instanceof NodeFrame.Welcome welcome) {
                 levels = welcome.levels();
+                // It leaves with the first request.
+                send(new ClientFrame.WantDetails());
             }
             listener.frame(frame);
         }

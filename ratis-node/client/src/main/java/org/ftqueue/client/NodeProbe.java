@@ -280,7 +280,7 @@ public final class NodeProbe {
                     if (answer.outcome() instanceof Outcome.Applied applied) {
                         result.complete(decode.apply(welcome, applied));
                     } else if (answer.outcome() instanceof Outcome.Rejected rejected) {
-                        result.completeExceptionally(new RejectedException(rejected.reason(), rejected.hint()));
+                        result.completeExceptionally(new RejectedException(rejected));
                     }
                 } catch (RuntimeException e) {
                     result.completeExceptionally(e);

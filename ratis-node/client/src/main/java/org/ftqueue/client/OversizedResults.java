@@ -12,7 +12,6 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.RejectionDetail.GroupFull;
 import org.ftqueue.api.RejectionDetail.QueueFull;
-import org.ftqueue.api.RejectionHints;
 import org.ftqueue.wire.OneLine;
 
 /**
@@ -47,7 +46,7 @@ final class OversizedResults {
     private static Stream<Push> pushesTo(String label, QueueCommand acknowledgement, Outcome.Rejected refusal) {
         List<QueueCommand> operations =
                 acknowledgement instanceof Transaction transaction ? transaction.operations() : List.of();
-        Optional<QueueRef> refused = RejectionHints.refusedTarget(refusal, operations);
+        Optional<QueueRef> refused = Answers.refusedTarget(refusal, operations);
         return operations.stream()
                 .filter(Push.class::isInstance)
                 .map(Push.class::cast)
@@ -56,8 +55,9 @@ final class OversizedResults {
                         : refused.equals(Optional.of(push.queue())));
     }
 
-    private static boolean same(String ofHint, String name) {
-        return OneLine.of(ofHint).equals(OneLine.of(name));
+    /** A follower derives the detail from a hint in which the leader has replaced control characters. */
+    private static boolean same(String ofDetail, String name) {
+        return OneLine.of(ofDetail).equals(OneLine.of(name));
     }
 
     private static long bytes(Push push) {

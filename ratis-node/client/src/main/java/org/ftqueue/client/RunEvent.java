@@ -9,6 +9,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.ftqueue.client.RemoteWork.Blame;
 import org.ftqueue.client.RunRules.Cause;
 import org.ftqueue.wire.queue.QueueOps;
@@ -81,11 +82,9 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
             case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> Cause.FAILED;
             default -> Cause.WORKER_FAULT;
         };
+        String remedy = refusal.detail(MissingRight.class).map(Grants::remedy).orElse("") + repairOf(refusal, request);
         RuntimeException why = new RejectedException(
-                refusal.reason(),
-                refusal.hint()
-                        + MissingRight.of(refusal).map(MissingRight::remedy).orElse("")
-                        + repairOf(refusal, request));
+                new Outcome.Rejected(refusal.position(), refusal.reason(), refusal.hint() + remedy, refusal.details()));
         return refusal.reason() == Reason.NOT_YET
                 ? new RunEvent(cause, FailureText.withoutFrames(why), Blame.NOBODY, OptionalLong.empty())
                 : new RunEvent(cause, FailureText.withoutFrames(why));

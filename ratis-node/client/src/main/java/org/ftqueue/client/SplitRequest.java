@@ -13,6 +13,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.ftqueue.api.SentReport;
 
 /**
@@ -105,7 +106,8 @@ final class SplitRequest {
     }
 
     private boolean deniesOnlyPlainPushes(Outcome.Rejected refusal) {
-        QueueRef queue = MissingRight.of(refusal).map(MissingRight::queue).orElse(null);
+        QueueRef queue =
+                refusal.detail(MissingRight.class).map(MissingRight::queue).orElse(null);
         List<List<QueueCommand>> denied = groups.stream()
                 .filter(group -> group.stream()
                         .anyMatch(step -> step instanceof QueueCommand.Push push

@@ -96,7 +96,7 @@ public final class StateReader implements AutoCloseable {
                 if (answer.outcome() instanceof Outcome.Applied applied) {
                     question.answer().complete(applied.reply());
                 } else if (answer.outcome() instanceof Outcome.Rejected rejected) {
-                    question.answer().completeExceptionally(new RejectedException(rejected.reason(), rejected.hint()));
+                    question.answer().completeExceptionally(new RejectedException(rejected));
                 }
             }
         }

@@ -18,7 +18,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
-import org.ftqueue.api.RejectionHints;
+import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.ftqueue.wire.OneLine;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -117,7 +117,7 @@ final class WaitingResults {
         Result own = results.get(item);
         return lineAhead(item, own == null ? Long.MAX_VALUE : own.number, targetsOf(item, request))
                 .map(lines::get)
-                .map(line -> RejectionHints.withoutStep(line.refusal));
+                .map(line -> line.refusal.withoutStep());
     }
 
     /** A job that frees space for a line waits only behind jobs of its own queue, or two lines could wait for each other. */
@@ -274,11 +274,11 @@ final class WaitingResults {
     /** Returns the target that would refuse the pushes of other jobs too. */
     private static Optional<QueueRef> refusingTarget(QueueCommand request, Outcome.Rejected refusal) {
         if (fullQueue(refusal).isEmpty()) {
-            return MissingRight.of(refusal)
+            return refusal.detail(MissingRight.class)
                     .filter(missing -> missing.right().equals("push"))
                     .map(MissingRight::queue);
         }
-        return RejectionHints.refusedTarget(refusal, QueueOps.steps(request));
+        return Answers.refusedTarget(refusal, QueueOps.steps(request));
     }
 
     private static Optional<QueueRef> fullQueue(Outcome.Rejected refusal) {

@@ -13,6 +13,7 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.SessionId;
 
 /**
@@ -75,7 +76,7 @@ public final class FrameCodec {
     private static final int APPLIED = 1;
     private static final int REJECTED = 2;
     private static final int UNKNOWN = 3;
-    private static final int REJECTED_WITH_DETAIL = 4;
+    private static final int REJECTED_WITH_DETAILS = 4;
 
     private FrameCodec() {}
 
@@ -295,22 +296,19 @@ public final class FrameCodec {
         end(out, mark);
     }
 
-    /** Appends an {@link NodeFrame.Answer}. */
+    /** Appends an {@link NodeFrame.Answer}. A rejection may have details only for a client that has sent {@link ClientFrame.WantDetails}. */
     public static void answer(WireWriter out, long correlation, Outcome outcome) {
-        answer(out, correlation, outcome, false);
-    }
-
-    /** The same; {@code withDetails} is for a client that has sent {@link ClientFrame.WantDetails}. */
-    public static void answer(WireWriter out, long correlation, Outcome outcome, boolean withDetails) {
         int mark = begin(out, ANSWER);
         out.u64(correlation);
         if (outcome instanceof Outcome.Applied applied) {
             out.u8(APPLIED).position(applied.position()).raw(applied.reply());
         } else if (outcome instanceof Outcome.Rejected rejected) {
-            Optional<byte[]> detail = withDetails ? rejected.detail().map(DetailCodec::encode) : Optional.empty();
-            out.u8(detail.isPresent() ? REJECTED_WITH_DETAIL : REJECTED)
+            boolean detailed = !rejected.details().isEmpty();
+            out.u8(detailed ? REJECTED_WITH_DETAILS : REJECTED)
                     .position(rejected.position().orElse(Position.NONE));
-            detail.ifPresent(out::bytes16);
+            if (detailed) {
+                out.bytes16(DetailCodec.encode(rejected.details()));
+            }
             out.u16(rejected.reason().code()).textCut(OneLine.of(rejected.hint()), MAX_HINT_BYTES);
         } else if (outcome instanceof Outcome.Unknown unknown) {
             out.u8(UNKNOWN).position(Position.NONE).textCut(unknown.cause(), MAX_HINT_BYTES);
@@ -350,17 +348,16 @@ public final class FrameCodec {
     private static Outcome outcome(WireReader in) {
         int status = in.u8("status");
         Position position = in.position("index", "ordinal");
-        if (status == REJECTED_WITH_DETAIL) {
-            // Outcome.Rejected has it from the hint, as the node did.
-            in.bytes16("detail");
-        }
+        List<RejectionDetail> details =
+                status == REJECTED_WITH_DETAILS ? DetailCodec.decode(in.bytes16("details")) : List.of();
         return switch (status) {
             case APPLIED -> new Outcome.Applied(position, in.rest());
-            case REJECTED, REJECTED_WITH_DETAIL ->
+            case REJECTED, REJECTED_WITH_DETAILS ->
                 new Outcome.Rejected(
                         position.equals(Position.NONE) ? Optional.empty() : Optional.of(position),
                         reason(in),
-                        in.restAsText("hint"));
+                        in.restAsText("hint"),
+                        details);
             case UNKNOWN -> new Outcome.Unknown(in.restAsText("cause"));
             default -> throw new WireException("status " + status + " does not exist");
         };

@@ -38,7 +38,11 @@ class ClusterAdminTest {
             leader.answerChanges(() -> {
                 clock.advance(DEADLINE.dividedBy(2));
                 return done.addAndGet(bytesPerAnswer) < TOTAL
-                        ? Outcome.rejected(Reason.BUSY, new CopyProgress(done.get(), TOTAL).hint())
+                        ? new Outcome.Rejected(
+                                Optional.empty(),
+                                Reason.BUSY,
+                                "the new node has " + done.get() + " of " + TOTAL + " bytes",
+                                List.of(new CopyProgress(done.get(), TOTAL)))
                         : new Outcome.Applied(Position.NONE, StatusCodec.encode(MEMBERS));
             });
             return new ClusterAdmin(List.of(leader.address()), DEADLINE, clock)

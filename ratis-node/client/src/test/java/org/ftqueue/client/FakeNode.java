@@ -314,7 +314,12 @@ final class FakeNode implements AutoCloseable {
             WireWriter out = new WireWriter();
             for (NodeFrame frame : frames) {
                 if (frame instanceof NodeFrame.Answer answer) {
-                    FrameCodec.answer(out, answer.correlation(), answer.outcome(), wantsDetails);
+                    FrameCodec.answer(
+                            out,
+                            answer.correlation(),
+                            !wantsDetails && answer.outcome() instanceof Outcome.Rejected refusal
+                                    ? new Outcome.Rejected(refusal.position(), refusal.reason(), refusal.hint())
+                                    : answer.outcome());
                 } else {
                     FrameCodec.encode(out, frame);
                 }

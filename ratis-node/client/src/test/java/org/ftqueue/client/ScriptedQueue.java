@@ -21,9 +21,9 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionDetail.QueueFull;
-import org.ftqueue.api.RejectionHints;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireWriter;
@@ -122,31 +122,29 @@ public final class ScriptedQueue implements AutoCloseable {
                 slowly.run();
                 yield new Outcome.Applied(AT, success(command));
             }
-            case "cancelled" -> Outcome.rejected(AT, Reason.LEASE_LOST, RejectionHints.cancelled(LEASE));
-            case "full" -> full(3);
-            case "group" ->
-                Outcome.rejected(
-                        AT,
-                        Reason.LIMIT_EXCEEDED,
-                        "operation 2 of 4: group 'ann' of queue 'results' has 9 items, and 1 more would exceed its limit of 9;"
-                                + " push again when workers have finished some, or raise --group-max-items");
+            case "cancelled" -> rejected(Reason.LEASE_LOST, new RejectionDetail.Cancelled());
+            case "full" -> full(new QueueFull("results", false, 3, 3, 1));
+            case "group" -> full(new RejectionDetail.GroupFull("results", "ann", 9, 9, 1));
             case "largest" ->
-                Outcome.rejected(Reason.NO_SPACE, "as scripted" + RejectionHints.LARGEST_GROUP + "'ann', with 9 items");
-            case "oversized" -> full(2);
+                new Outcome.Rejected(
+                        Optional.empty(), Reason.NO_SPACE, "as scripted", List.of(new RejectionDetail.LargeGroup()));
+            case "oversized" -> full(new QueueFull("results", false, 2, 2, 1));
             case "PAUSED", "RATE", "MAX_LEASED", "SEARCHING", "GROUPS", "STALLED" ->
-                Outcome.rejected(
-                        AT, Reason.QUEUE_EMPTY, RejectionHints.of(Obstacle.valueOf(words[0]), Label.of("jobs"), "1"));
+                rejected(Reason.QUEUE_EMPTY, Obstacle.valueOf(words[0]));
             case "NO_SPACE" -> Outcome.rejected(Reason.NO_SPACE, "as scripted");
             default -> Outcome.rejected(AT, Reason.valueOf(words[0]), "as scripted");
         };
     }
 
     /** Refuses the first of the three results, so a worker must add them up. */
-    private static Outcome full(int limit) {
-        return Outcome.rejected(
-                AT,
-                Reason.LIMIT_EXCEEDED,
-                "operation 2 of 4: " + RejectionHints.of(new QueueFull("results", false, limit, limit, 1)));
+    private static Outcome full(RejectionDetail limit) {
+        RejectionDetail.RefusedStep step = new RejectionDetail.RefusedStep(2, 4);
+        return new Outcome.Rejected(
+                Optional.of(AT), Reason.LIMIT_EXCEEDED, step.prefix() + "as scripted", List.of(limit, step));
+    }
+
+    private static Outcome rejected(Reason reason, RejectionDetail detail) {
+        return new Outcome.Rejected(Optional.of(AT), reason, "as scripted", List.of(detail));
     }
 
     private static String describe(QueueCommand command, String expected) {

@@ -3,12 +3,14 @@ package org.ftqueue.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.junit.jupiter.api.Test;
 
 /** The order of the pushes in a refused request. */
@@ -17,8 +19,12 @@ class SplitRequestTest {
     void aDeniedPlainPushLetsNoCallOvertake() {
         QueueCommand whole = new QueueCommand.Transaction(
                 List.of(push("a"), new JobCommand.SendOnce(1, 1, false), push("a"), push("b")));
-        assertThat(SplitRequest.of(null, whole).splitAt((Outcome.Rejected)
-                        Outcome.rejected(Reason.ACCESS_DENIED, "'bob' needs the right 'push' on queue 'b'")))
+        assertThat(SplitRequest.of(null, whole)
+                        .splitAt(new Outcome.Rejected(
+                                Optional.empty(),
+                                Reason.ACCESS_DENIED,
+                                "denied",
+                                List.of(new MissingRight("bob", "push", QueueRef.of(Label.of("b")))))))
                 .isFalse();
     }
 

@@ -3,14 +3,17 @@ package org.ftqueue.outbox;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.outbox.OutboxTable.Held;
 
 /**
  * Chooses which of the rows that were refused for their batches are tried again. There can be any number of them, so they are marked in
- * the table, and take turns a page at a time. For one thread, except {@link #reasons}.
+ * the table, and take turns a page at a time. For one thread, except {@link #reasons} and {@link #denied}.
  */
 final class HeldBatches {
     private static final int PAGE_ROWS = 50;
@@ -18,6 +21,10 @@ final class HeldBatches {
 
     private final OutboxTable table;
     private final Clock clock;
+
+    /** The batches that were last refused for lack of a right. Their rows have only the hint. */
+    private final Set<String> denied = ConcurrentHashMap.newKeySet();
+
     private String lastBatch = "";
     private long dueAtNanos;
     private volatile List<Held> reported = List.of();
@@ -44,8 +51,17 @@ final class HeldBatches {
         dueAtNanos = clock.monotonicNanos();
     }
 
+    void refused(String batch, Reason reason) {
+        if (reason == Reason.ACCESS_DENIED) {
+            denied.add(batch);
+        } else {
+            denied.remove(batch);
+        }
+    }
+
     void readReasons() throws SQLException {
         reported = table.heldAfter("", PAGE_ROWS);
+        denied.retainAll(reported.stream().map(Held::batch).toList());
     }
 
     void forgetReasons() {
@@ -55,8 +71,20 @@ final class HeldBatches {
     /** Returns the first page as it was last read. */
     Map<String, String> reasons() {
         Map<String, String> reasons = new TreeMap<>();
-        reported.forEach(row -> reasons.putIfAbsent(
-                "batch '" + row.batch() + "'", "row " + row.key().id() + ": " + row.refusal()));
+        reported.forEach(
+                row -> reasons.putIfAbsent(nameOf(row), "row " + row.key().id() + ": " + row.refusal()));
         return reasons;
+    }
+
+    /** Returns those keys of {@link #reasons} for which the client lacks a right. */
+    List<String> denied() {
+        return reported.stream()
+                .filter(row -> denied.contains(row.batch()))
+                .map(HeldBatches::nameOf)
+                .toList();
+    }
+
+    private static String nameOf(Held row) {
+        return "batch '" + row.batch() + "'";
     }
 }

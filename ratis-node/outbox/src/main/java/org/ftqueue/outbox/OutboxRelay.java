@@ -6,14 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Reason;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
@@ -30,9 +31,6 @@ public final class OutboxRelay implements AutoCloseable {
     private static final long FIRST_BACKOFF_MILLIS = 10;
     private static final long CLOSE_MILLIS = 2_000;
     private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(2);
-
-    /** The cluster's words for a missing right. Of a held batch, only the text in its row is known, and not the reason's code. */
-    private static final Pattern DENIED = Pattern.compile(" needs the right '\\w+' on ");
 
     /** An old checkpoint would set off the alert for items that wait long. */
     private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -126,14 +124,14 @@ public final class OutboxRelay implements AutoCloseable {
 
     /** Returns those queues of {@link #refusals} that do not exist, which is often a misspelt name. */
     public Set<String> missingQueues() {
-        return refused.missing();
+        return refused.refusedWith(Reason.NO_SUCH_QUEUE);
     }
 
     /** Returns those queues and batches of {@link #refusals} for which the client lacks a right. */
     public Set<String> denied() {
-        Map<String, String> denied = new TreeMap<>(refusals());
-        denied.values().removeIf(reason -> !DENIED.matcher(reason).find());
-        return denied.keySet();
+        Set<String> denied = new TreeSet<>(refused.refusedWith(Reason.ACCESS_DENIED));
+        denied.addAll(held.denied());
+        return denied;
     }
 
     /** Empties {@link #refusals}, as after their rows were deleted. Rows that are still there are tried again. */

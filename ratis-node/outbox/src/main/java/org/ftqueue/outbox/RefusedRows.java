@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 
 /** The queues, or the groups, whose oldest row the cluster has refused. Each waits for a pause that doubles. One thread writes; any thread reads. */
@@ -18,17 +19,17 @@ final class RefusedRows {
     private final Map<String, Refusal> byName = new ConcurrentHashMap<>();
     private final Clock clock;
 
-    private record Refusal(RowKey row, String reason, boolean missing, long atNanos, long pauseNanos) {}
+    private record Refusal(RowKey row, String reason, Reason code, long atNanos, long pauseNanos) {}
 
     RefusedRows(Clock clock) {
         this.clock = clock;
     }
 
     /** Notes a refusal, and returns whether it is the first one of this row. */
-    boolean add(String name, OutboxTable.Row row, String reason, boolean queueIsMissing) {
+    boolean add(String name, OutboxTable.Row row, String reason, Reason code) {
         Refusal before = byName.get(name);
         long pauseNanos = before == null ? FIRST_PAUSE_NANOS : Math.min(2 * before.pauseNanos(), LONGEST_PAUSE_NANOS);
-        byName.put(name, new Refusal(row.key(), reason, queueIsMissing, clock.monotonicNanos(), pauseNanos));
+        byName.put(name, new Refusal(row.key(), reason, code, clock.monotonicNanos(), pauseNanos));
         return before == null || !before.row().equals(row.key());
     }
 
@@ -73,9 +74,10 @@ final class RefusedRows {
         return byName.values().stream().map(Refusal::row).toList();
     }
 
-    Set<String> missing() {
+    /** Returns the names that were last refused with this code. */
+    Set<String> refusedWith(Reason code) {
         return byName.entrySet().stream()
-                .filter(each -> each.getValue().missing())
+                .filter(each -> each.getValue().code() == code)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

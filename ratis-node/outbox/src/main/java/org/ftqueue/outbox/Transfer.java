@@ -221,10 +221,11 @@ final class Transfer {
     }
 
     private void report(Row row, RejectedException refusal) throws SQLException {
-        String reason = String.valueOf(refusal.getMessage()).replaceFirst("operation \\d+ of \\d+: ", "");
+        String reason = refusal.rejection().withoutStep().hint();
         String batch = row.batch();
         if (batch != null && (row.held() || row.isAboutItsBatch() || !ABOUT_A_QUEUE.contains(refusal.reason()))) {
             table.hold(row.key(), reason);
+            held.refused(batch, refusal.reason());
             heldInRound.add(batch);
             if (!row.held()) {
                 warn(row, "later rows for batch '" + batch + "'", reason);
@@ -232,7 +233,7 @@ final class Transfer {
             return;
         }
         // A row holds back either its group or its queue.
-        Optional<String> group = groups.blamed(row, refusal.reason(), reason);
+        Optional<String> group = groups.blamed(row, refusal);
         if (group.isPresent()) {
             refused.removeIfItIs(row);
             if (groups.setBehindAnother(group.get(), row)) {
@@ -244,7 +245,7 @@ final class Transfer {
         RefusedRows waiting = group.isPresent() ? groups.refused() : refused;
         String name = group.orElse(row.queue());
         boolean noted = waiting.has(name, row, reason);
-        if (waiting.add(name, row, reason, refusal.reason() == Reason.NO_SUCH_QUEUE)) {
+        if (waiting.add(name, row, reason, refusal.reason())) {
             warn(
                     row,
                     group.map(WaitingGroups::laterRowsOf).orElse("later rows for queue '" + row.queue() + "'"),

@@ -11,6 +11,8 @@ import java.util.UUID;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.env.Clock;
 import org.ftqueue.outbox.OutboxTable.Row;
 import org.ftqueue.wire.WireException;
@@ -42,10 +44,11 @@ final class WaitingGroups {
     }
 
     /** Returns the group that waits for this refused row; empty if the refusal is not about its group, or too many groups wait. */
-    Optional<String> blamed(Row row, Reason reason, String hint) {
-        boolean malformed = reason == Reason.MALFORMED || hint.startsWith("an item is due in at most");
+    Optional<String> blamed(Row row, RejectedException refusal) {
+        RejectionDetail detail = refusal.detail().orElse(null);
+        boolean malformed = refusal.reason() == Reason.MALFORMED || detail instanceof RejectionDetail.DueTooLate;
         return nameOf(row, malformed)
-                .filter(name -> malformed || (reason == Reason.LIMIT_EXCEEDED && hint.endsWith("--group-max-items")))
+                .filter(name -> malformed || detail instanceof RejectionDetail.GroupFull)
                 .filter(name ->
                         refused.names().contains(name) || refused.names().size() < MOST);
     }

@@ -10,6 +10,7 @@ import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.edge.ClusterChanges;
 import org.ftqueue.edge.KeyCheck;
@@ -465,7 +466,8 @@ final class BinaryConnection implements Connection.Handler {
     /** @param toRead whether the request changes nothing; only then is an answer that fits no frame a rejection */
     private void reply(long correlation, Outcome outcome, boolean toRead) {
         try {
-            FrameCodec.answer(out, correlation, known(outcome), wantsDetails);
+            FrameCodec.answer(
+                    out, correlation, wantsDetails ? RejectionHints.withDetails(known(outcome)) : known(outcome));
         } catch (WireException tooLong) {
             FrameCodec.answer(
                     out,

@@ -9,6 +9,7 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.grpc.v1.CloseSessionResponse;
 import org.ftqueue.grpc.v1.CreateResponse;
@@ -85,7 +86,7 @@ final class Responses {
                 .setHint(OneLine.of(no.hint()) + field)
                 .setPassing(no.reason().passing());
         no.position().ifPresent(at -> rejected.setPosition(position(at)));
-        RejectionDetail detail = no.detail().orElse(null);
+        RejectionDetail detail = RejectionHints.withDetails(no).detail().orElse(null);
         if (detail instanceof RejectionDetail.Obstacle obstacle) {
             rejected.setObstacle(Rejected.Obstacle.valueOf("OBSTACLE_" + obstacle.name()));
         } else if (detail instanceof RejectionDetail.QueueFull full) {

@@ -8,6 +8,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.ordering.raft.transfer.BacklogCopy;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,6 @@ final class NewcomerCopy {
     }
 
     private static Optional<Outcome> busy(BacklogCopy copy) {
-        return Optional.of(Outcome.rejected(Reason.BUSY, copy.progress().hint()));
+        return Optional.of(Outcome.rejected(Reason.BUSY, RejectionHints.of(copy.progress())));
     }
 }

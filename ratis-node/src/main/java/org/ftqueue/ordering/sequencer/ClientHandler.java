@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.PacketCodec;
 import org.ftqueue.wire.datagram.Phase;
@@ -54,7 +55,8 @@ final class ClientHandler {
         reads++;
         background.execute(() -> {
             Outcome outcome = state.read(read.machine(), read.query());
-            byte[] answer = ReplyList.encode(List.of(outcome));
+            byte[] answer =
+                    ReplyList.encode(List.of(read.wantsDetails() ? RejectionHints.withDetails(outcome) : outcome));
             memberThread.execute(() -> {
                 reads--;
                 send(client, read.correlation(), answer);

@@ -19,6 +19,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.wire.Founding;
@@ -109,10 +110,17 @@ public final class RequestFrames implements OrderedFrames {
             } else if (replies.isPresent() && !frame.replyTo().equals(ReplyAddress.NONE)) {
                 // Without an address it is another member's own, which has the answer from its own delivery.
                 Replies to = replies.get();
-                handOut(answers.get(i), outcomes -> to.answered(frame, ReplyList.encode(outcomes)));
+                handOut(answers.get(i), outcomes -> to.answered(frame, reply(frame, outcomes)));
             }
         }
         return requests.size();
+    }
+
+    private static byte[] reply(Packet.Data frame, List<Outcome> outcomes) {
+        return ReplyList.encode(
+                RequestList.wantsDetails(frame.payload())
+                        ? outcomes.stream().map(RejectionHints::withDetails).toList()
+                        : outcomes);
     }
 
     @Override

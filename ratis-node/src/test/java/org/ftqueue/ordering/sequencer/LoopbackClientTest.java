@@ -1,5 +1,10 @@
 package org.ftqueue.ordering.sequencer;
 
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -124,12 +129,33 @@ class LoopbackClientTest {
         client.send(
                 0,
                 new Packet.LocalRead(
-                        77, Machine.QUEUE, LoopbackSession.sizeQuery().command()));
+                        77, Machine.QUEUE, false, LoopbackSession.sizeQuery().command()));
         Packet.LocalAnswer answer = client.receive(Packet.LocalAnswer.class);
         assertThat(answer.correlation()).isEqualTo(77);
         Outcome.Applied size =
                 (Outcome.Applied) ReplyList.decode(answer.bytes()).get(0);
         assertThat(QueueReplies.decodeNumber(size.reply())).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyAClientThatAsksGetsDetails(boolean asks) throws IOException {
+        connect(LoopbackGroup.running(1));
+        client.greet();
+        QueueRef missing = QueueRef.of(Label.of("missing"));
+        byte[] size = QueueOps.encode(new QueueCommand.Query.Size(missing));
+        RequestList.Builder frame = new RequestList.Builder(1_000);
+        frame.add(Envelope.read(Machine.QUEUE, size));
+
+        client.send(0, RawClient.data(CLIENT, 1, asks ? frame.finishWantingDetails() : frame.finish()));
+        byte[] ordered = client.receive(Packet.Reply.class).bytes();
+        client.send(0, new Packet.LocalRead(77, Machine.QUEUE, asks, size));
+        byte[] local = client.receive(Packet.LocalAnswer.class).bytes();
+
+        for (byte[] reply : List.of(ordered, local)) {
+            assertThat(((Outcome.Rejected) ReplyList.decode(reply).get(0)).details())
+                    .isEqualTo(asks ? List.of(new RejectionDetail.MissingQueue(missing)) : List.of());
+        }
     }
 
     @Test

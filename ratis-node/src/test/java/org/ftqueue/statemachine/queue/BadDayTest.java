@@ -37,6 +37,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.RejectionDetail.Obstacle;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -448,7 +449,8 @@ class BadDayTest {
         queue.push("", -1, 1);
         queue.nowNanos += 1_000_000;
 
-        assertThat(((Outcome.Rejected) queue.ask(PagedQueue.taking(1))).detail())
+        assertThat(RejectionHints.withDetails((Outcome.Rejected) queue.ask(PagedQueue.taking(1)))
+                        .detail())
                 .contains(Obstacle.SEARCHING);
         assertThat(queue.woken()).isZero();
         assertThat(queue.take(1)).extracting(PagedQueue::number).containsExactly(-1);

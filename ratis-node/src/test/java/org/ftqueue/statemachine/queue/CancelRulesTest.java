@@ -29,6 +29,7 @@ import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.RejectionHints;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,7 +85,9 @@ class CancelRulesTest extends LongJobScenario {
                 new Reject(lease),
                 together(pushing("result", NONE), new Acknowledge(lease)))) {
             assertRejected(late, Reason.LEASE_LOST, "was cancelled");
-            assertThat(((Outcome.Rejected) queue.ask(late)).detail()).contains(new RejectionDetail.Cancelled());
+            assertThat(RejectionHints.withDetails((Outcome.Rejected) queue.ask(late))
+                            .detail())
+                    .contains(new RejectionDetail.Cancelled());
         }
         assertRejected(read(new Query.Status(JOBS, id)), Reason.ITEM_GONE, "cancelled");
     }

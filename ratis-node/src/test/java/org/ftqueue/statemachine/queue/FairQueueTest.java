@@ -26,6 +26,7 @@ import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail.GroupFull;
 import org.ftqueue.api.RejectionDetail.Obstacle;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
@@ -238,10 +239,12 @@ class FairQueueTest extends FairScenario {
         configure(FAIR.withGroupMaxLeased(1).withGroupRate(Rate.perSecond(1)));
         push("a", 2);
         take();
-        assertThat(((Outcome.Rejected) queue.ask(PagedQueue.taking(1))).detail())
+        assertThat(RejectionHints.withDetails((Outcome.Rejected) queue.ask(PagedQueue.taking(1)))
+                        .detail())
                 .contains(Obstacle.RATE);
         after(1_000);
-        assertThat(((Outcome.Rejected) queue.ask(PagedQueue.taking(1))).detail())
+        assertThat(RejectionHints.withDetails((Outcome.Rejected) queue.ask(PagedQueue.taking(1)))
+                        .detail())
                 .contains(Obstacle.MAX_LEASED);
     }
 
@@ -252,7 +255,8 @@ class FairQueueTest extends FairScenario {
         queue.apply(new QueueCommand.Reject(take()));
         push("a", 2);
         assertRejected(pushing("a", 1, 8), Reason.LIMIT_EXCEEDED, "group 'a' of queue 'jobs' has 2 items");
-        assertThat(((Outcome.Rejected) queue.ask(pushing("a", 1, 8))).detail())
+        assertThat(RejectionHints.withDetails((Outcome.Rejected) queue.ask(pushing("a", 1, 8)))
+                        .detail())
                 .contains(new GroupFull("jobs", "a", 2, 2, 1));
         push("b", 2);
         queue.apply(new QueueCommand.RetryItems(JOBS, List.of(dead)));

@@ -13,6 +13,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.RejectionHints;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +63,6 @@ class RestoredAndMovedJobsTest {
     private static boolean isMoved(JobScenario jobs, ItemId id, Reason reason) {
         Outcome.Rejected answer = (Outcome.Rejected) jobs.read(new QueueCommand.Query.Status(JOBS, id));
         assertThat(answer.reason()).isEqualTo(reason);
-        return answer.detail().orElse(null) instanceof RejectionDetail.Moved;
+        return RejectionHints.withDetails(answer).detail().orElse(null) instanceof RejectionDetail.Moved;
     }
 }

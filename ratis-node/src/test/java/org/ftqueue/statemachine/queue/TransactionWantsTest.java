@@ -23,6 +23,7 @@ import org.ftqueue.api.QueueCommand.Reject;
 import org.ftqueue.api.QueueCommand.Release;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.QueueOps;
@@ -115,7 +116,9 @@ class TransactionWantsTest {
         QueueCommand take =
                 new QueueCommand.Take(List.of(PagedQueue.JOBS, QueueRef.of(Label.of("jobs.dead"))), 1, HOUR_MILLIS);
 
-        assertThat(((Outcome.Rejected) queue.ask(take)).detail()).contains(RejectionDetail.Obstacle.STALLED);
+        assertThat(RejectionHints.withDetails((Outcome.Rejected) queue.ask(take))
+                        .detail())
+                .contains(RejectionDetail.Obstacle.STALLED);
         queue.machine.setLevel(Level.THIRD);
         assertThat(((Outcome.Rejected) queue.ask(take)).hint())
                 .isEqualTo("none of the 2 queues has an item that is ready");

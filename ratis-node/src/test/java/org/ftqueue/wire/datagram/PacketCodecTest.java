@@ -77,7 +77,7 @@ class PacketCodecTest {
                 .hasSize(PacketCodec.REPLY_OVERHEAD_BYTES + 100);
         assertThat(encode(MEMBER, new Packet.LocalAnswer(1, 0, 1, payload)))
                 .hasSize(PacketCodec.LOCAL_ANSWER_OVERHEAD_BYTES + 100);
-        assertThat(encode(CLIENT, new Packet.LocalRead(1, Machine.QUEUE, payload)))
+        assertThat(encode(CLIENT, new Packet.LocalRead(1, Machine.QUEUE, false, payload)))
                 .hasSize(PacketCodec.LOCAL_READ_OVERHEAD_BYTES + 100);
         assertThat(encode(MEMBER, new Packet.Order(1, 1, List.of(FRAME, FRAME))))
                 .hasSize(PacketCodec.ORDER_OVERHEAD_BYTES + 2 * PacketCodec.FRAME_ID_BYTES);
@@ -195,7 +195,7 @@ class PacketCodecTest {
             assertThat(decode(encode(MEMBER, ofMembers))).as("%s", ofMembers).isInstanceOf(Datagram.class);
         }
         assertThat(decode(encode(MEMBER, new Packet.ClientHello()))).isEqualTo(Drop.MALFORMED);
-        assertThat(decode(encode(MEMBER, new Packet.LocalRead(1, Machine.QUEUE, EMPTY))))
+        assertThat(decode(encode(MEMBER, new Packet.LocalRead(1, Machine.QUEUE, false, EMPTY))))
                 .isEqualTo(Drop.MALFORMED);
     }
 

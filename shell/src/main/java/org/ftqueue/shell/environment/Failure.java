@@ -106,7 +106,7 @@ public final class Failure extends RuntimeException {
     /** Returns the detail of the cluster's rejection, if it has one of this kind. */
     public <T extends RejectionDetail> Optional<T> detail(Class<T> kind) {
         return getCause() instanceof RejectedException rejected
-                ? rejected.detail().filter(kind::isInstance).map(kind::cast)
+                ? rejected.rejection().detail(kind)
                 : Optional.empty();
     }
 

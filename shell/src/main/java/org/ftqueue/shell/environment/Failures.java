@@ -80,7 +80,7 @@ public final class Failures {
     /** The failure that an outcome other than applied is. */
     public static Failure of(Optional<RequestId> request, Outcome outcome) {
         if (outcome instanceof Outcome.Rejected rejected) {
-            return of(new RejectedException(rejected.reason(), rejected.hint()));
+            return of(new RejectedException(rejected));
         }
         if (outcome instanceof Outcome.Unknown unknown) {
             return unknown(

@@ -180,7 +180,7 @@ public final class FrameSender {
         while (!waiting.isEmpty() && !window.full()) {
             List<Request> requests = pack();
             if (!requests.isEmpty()) {
-                transmit(window.add(requests, payload.finish()), timer.firstWait(), nowNanos);
+                transmit(window.add(requests, payload.finishWantingDetails()), timer.firstWait(), nowNanos);
             }
         }
     }
@@ -200,7 +200,7 @@ public final class FrameSender {
     }
 
     private void fill(OutstandingFrame vacant, List<Request> requests, long nowNanos) {
-        vacant.fill(requests, payload.finish());
+        vacant.fill(requests, payload.finishWantingDetails());
         transmit(vacant, timer.next(vacant.waitNanos()), nowNanos);
     }
 

@@ -105,7 +105,7 @@ public final class LocalReads {
         read.answers.put(question, new Reassembler());
         read.dueNanos = nowNanos + timer.jittered(read.waitNanos);
         int member = nextMember++ % members;
-        return new SenderAction.SendTo(member, new Packet.LocalRead(question, read.machine, read.query));
+        return new SenderAction.SendTo(member, new Packet.LocalRead(question, read.machine, true, read.query));
     }
 
     private SenderAction end(Read read, Outcome outcome) {

@@ -153,7 +153,7 @@ public sealed interface Packet {
     record StatusReport(long correlation, MemberReport report) implements Packet {}
 
     /** Asks one member for what it has delivered so far. To be repeated under another correlation only. */
-    record LocalRead(long correlation, Machine machine, byte[] query) implements Packet {}
+    record LocalRead(long correlation, Machine machine, boolean wantsDetails, byte[] query) implements Packet {}
 
     /** Answers {@link LocalRead}, in parts as {@link Reply}; the list holds one outcome. */
     record LocalAnswer(long correlation, int part, int parts, byte[] bytes) implements Packet {

@@ -11,6 +11,9 @@ import org.ftqueue.wire.WireWriter;
 
 /** What stands between header and CRC32C, packet by packet. */
 final class PacketBodies {
+    /** The high bit of the machine of a local read. */
+    private static final int WANTS_DETAILS = 0x80;
+
     private static final Phase[] PHASES = Phase.values();
     private static final JoinRefusal[] JOIN_REFUSALS = JoinRefusal.values();
     private static final RefusalReason[] REFUSAL_REASONS = RefusalReason.values();
@@ -77,7 +80,7 @@ final class PacketBodies {
             case WELCOME -> welcome(in);
             case STATUS_QUERY -> new Packet.StatusQuery(in.i64("correlation"));
             case STATUS_REPORT -> new Packet.StatusReport(in.i64("correlation"), MemberReportCodec.decode(in));
-            case LOCAL_READ -> new Packet.LocalRead(in.i64("correlation"), machine(in), in.rest());
+            case LOCAL_READ -> localRead(in);
             case LOCAL_ANSWER ->
                 new Packet.LocalAnswer(in.i64("correlation"), in.u16("part"), in.u16("parts"), in.rest());
             case JOIN_QUERY -> new Packet.JoinQuery(in.i64("correlation"), member(in), address(in));
@@ -191,12 +194,18 @@ final class PacketBodies {
     }
 
     private static void localRead(WireWriter out, Packet.LocalRead read) {
-        out.u64(read.correlation()).u8(read.machine().code()).raw(read.query());
+        out.u64(read.correlation())
+                .u8(read.machine().code() | (read.wantsDetails() ? WANTS_DETAILS : 0))
+                .raw(read.query());
     }
 
-    private static Machine machine(WireReader in) {
-        int code = in.u8("machine");
-        return Machine.ofCode(code).orElseThrow(() -> new WireException("machine " + code + " does not exist"));
+    private static Packet.LocalRead localRead(WireReader in) {
+        long correlation = in.i64("correlation");
+        int flagged = in.u8("machine");
+        int code = flagged & ~WANTS_DETAILS;
+        Machine machine =
+                Machine.ofCode(code).orElseThrow(() -> new WireException("machine " + code + " does not exist"));
+        return new Packet.LocalRead(correlation, machine, flagged != code, in.rest());
     }
 
     private static void localAnswer(WireWriter out, Packet.LocalAnswer answer) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.wire.DetailCodec;
 import org.ftqueue.wire.OneLine;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -17,6 +18,7 @@ public final class ReplyList {
     private static final int APPLIED = 1;
     private static final int REJECTED = 2;
     private static final int UNKNOWN = 3;
+    private static final int REJECTED_WITH_DETAILS = 4;
 
     /** Form, index, ordinal and length, of a byte each or more. */
     private static final int SHORTEST_OUTCOME_BYTES = 4;
@@ -40,8 +42,15 @@ public final class ReplyList {
             position(out.u8(APPLIED), applied.position());
             out.varint(applied.reply().length).raw(applied.reply());
         } else if (outcome instanceof Outcome.Rejected rejected) {
-            position(out.u8(REJECTED), rejected.position().orElse(Position.NONE));
+            boolean detailed = !rejected.details().isEmpty();
+            position(
+                    out.u8(detailed ? REJECTED_WITH_DETAILS : REJECTED),
+                    rejected.position().orElse(Position.NONE));
             text(out.u16(rejected.reason().code()), OneLine.of(rejected.hint()));
+            if (detailed) {
+                byte[] details = DetailCodec.encode(rejected.details());
+                out.varint(details.length).raw(details);
+            }
         } else if (outcome instanceof Outcome.Unknown unknown) {
             text(position(out.u8(UNKNOWN), Position.NONE), unknown.cause());
         }
@@ -64,11 +73,12 @@ public final class ReplyList {
         Position position = new Position(in.varint("index"), (int) bounded(in.varint("ordinal"), Integer.MAX_VALUE));
         return switch (form) {
             case APPLIED -> new Outcome.Applied(position, bytes(in));
-            case REJECTED ->
+            case REJECTED, REJECTED_WITH_DETAILS ->
                 new Outcome.Rejected(
                         position.equals(Position.NONE) ? Optional.empty() : Optional.of(position),
                         reason(in),
-                        text(in));
+                        text(in),
+                        form == REJECTED ? List.of() : DetailCodec.decode(bytes(in)));
             case UNKNOWN -> new Outcome.Unknown(text(in));
             default -> throw new WireException("form " + form + " does not exist");
         };

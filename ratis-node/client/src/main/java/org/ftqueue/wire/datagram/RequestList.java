@@ -10,7 +10,10 @@ import org.ftqueue.wire.WireWriter;
 /** The payload of a {@link Packet.Data}: the requests of one frame, in the order in which they are executed. */
 public final class RequestList {
     /** Most requests in one frame. */
-    public static final int MAX_REQUESTS = 0xFFFF;
+    public static final int MAX_REQUESTS = 0x7FFF;
+
+    /** The high bit of the count: the client asks for the details of rejections. */
+    private static final int WANTS_DETAILS = 0x8000;
 
     private static final int COUNT_BYTES = 2;
 
@@ -48,9 +51,19 @@ public final class RequestList {
 
         /** The payload; the next one is begun. */
         public byte[] finish() {
+            return finish(0);
+        }
+
+        /** The same for a client that wants the details of rejections. */
+        public byte[] finishWantingDetails() {
+            return finish(WANTS_DETAILS);
+        }
+
+        private byte[] finish(int flags) {
             WireWriter out = new WireWriter(COUNT_BYTES + requests.length());
-            byte[] payload =
-                    out.u16(count).raw(requests.array(), 0, requests.length()).toByteArray();
+            byte[] payload = out.u16(flags | count)
+                    .raw(requests.array(), 0, requests.length())
+                    .toByteArray();
             requests.reset(maxPayloadBytes);
             count = 0;
             return payload;
@@ -74,12 +87,17 @@ public final class RequestList {
      */
     public static List<Envelope> decode(byte[] payload) {
         WireReader in = new WireReader(payload);
-        int count = in.u16("requests");
+        int count = in.u16("requests") & ~WANTS_DETAILS;
         if (count > in.remaining() / SHORTEST_REQUEST_BYTES) {
             throw new WireException(count + " requests in " + in.remaining() + " bytes");
         }
         List<Envelope> requests = in.list(count, EnvelopeCodec::decodeWithoutFingerprint);
         in.expectEnd("list of requests");
         return requests;
+    }
+
+    /** Returns whether the sender of a valid payload asks for the details of rejections. */
+    public static boolean wantsDetails(byte[] payload) {
+        return (new WireReader(payload).u16("requests") & WANTS_DETAILS) != 0;
     }
 }

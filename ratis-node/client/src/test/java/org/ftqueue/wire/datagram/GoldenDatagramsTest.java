@@ -109,7 +109,7 @@ class GoldenDatagramsTest {
                 "member 2 is silent");
         put("status-query", stranger(), new Packet.StatusQuery(77));
         put("status-report", member(1, 12), new Packet.StatusReport(77, report));
-        put("local-read", client(), new Packet.LocalRead(78, Machine.QUEUE, SIZE));
+        put("local-read", client(), new Packet.LocalRead(78, Machine.QUEUE, false, SIZE));
         Outcome noSuchQueue =
                 Outcome.rejected(new Position(11, 0), Reason.NO_SUCH_QUEUE, "there is no queue with id 1");
         put("local-answer", member(1, 12), localAnswer(78, noSuchQueue));

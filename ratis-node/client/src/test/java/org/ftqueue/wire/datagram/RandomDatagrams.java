@@ -67,7 +67,8 @@ final class RandomDatagrams {
                         text());
             case STATUS_QUERY -> new Packet.StatusQuery(random.nextLong());
             case STATUS_REPORT -> new Packet.StatusReport(random.nextLong(), report());
-            case LOCAL_READ -> new Packet.LocalRead(random.nextLong(), one(Machine.values()), bytes());
+            case LOCAL_READ ->
+                new Packet.LocalRead(random.nextLong(), one(Machine.values()), random.nextBoolean(), bytes());
             case LOCAL_ANSWER -> {
                 int parts = 1 + random.nextInt(0xFFFF);
                 yield new Packet.LocalAnswer(random.nextLong(), random.nextInt(parts), parts, bytes());

@@ -78,7 +78,7 @@ class RequestListTest {
     void aCountThatCannotBeIsRefusedBeforeRoomIsMade() {
         assertThatThrownBy(() -> RequestList.decode(new byte[] {(byte) 0xFF, (byte) 0xFF, 0}))
                 .isInstanceOf(WireException.class)
-                .hasMessageContaining("65535 requests in 1 bytes");
+                .hasMessageContaining("32767 requests in 1 bytes");
         assertThatThrownBy(() -> ReplyList.decode(new byte[] {(byte) 0xFF, (byte) 0xFF, 0}))
                 .isInstanceOf(WireException.class)
                 .hasMessageContaining("65535 outcomes in 1 bytes");

@@ -14,6 +14,7 @@ import org.ftqueue.api.QueueCommand.ForgetKey;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.machine.LevelRule;
@@ -244,9 +245,7 @@ public final class Pushes {
                         Reason.NOT_YET, "only a Raft cluster at level 3 has a time of day; push with a delay instead");
             } else if (options.dueAt().get().toEpochMilli() - nowMillis > PushOptions.MAX_MILLIS) {
                 return new Result.Rejected(
-                        Reason.LIMIT_EXCEEDED,
-                        "an item is due in at most 366 days, and the cluster's time is "
-                                + Instant.ofEpochMilli(nowMillis));
+                        Reason.LIMIT_EXCEEDED, RejectionHints.DUE_TOO_LATE + Instant.ofEpochMilli(nowMillis));
             }
         }
         int count = push.items().size();

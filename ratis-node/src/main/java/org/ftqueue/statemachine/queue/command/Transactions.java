@@ -6,6 +6,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.RefusedStep;
 import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
 import org.ftqueue.statemachine.queue.delivery.TransactionWants;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -76,8 +77,8 @@ public final class Transactions {
                 wants.stoppedAt(step);
             }
             if (result instanceof Result.Rejected refusal) {
-                String which = "operation " + (replies.size() + 1) + " of " + steps.size();
-                return new Result.Rejected(refusal.reason(), which + ": " + refusal.hint());
+                String which = new RefusedStep(replies.size() + 1, steps.size()).prefix();
+                return new Result.Rejected(refusal.reason(), which + refusal.hint());
             }
             Result.Reply reply = (Result.Reply) result;
             bytes += reply.length();

@@ -65,8 +65,7 @@ public enum Next {
                         Obstacle.RATE, label, String.valueOf(queue.settings().rate()));
             case GROUP_MAX_LEASED -> ofGroups(queue, Turns.Line.MAX_LEASED);
             case GROUP_RATE -> ofGroups(queue, Turns.Line.RATE);
-            case GROUP_PAUSED ->
-                "each ready item of queue '" + label + "' is in a paused group; 'ftq group resume' ends a pause";
+            case GROUP_PAUSED -> RejectionHints.of(Obstacle.PAUSED_GROUP, label, "");
             case EXPIRING -> "expired items are being removed; " + SEARCHING.hint(queue);
             case CONVERTING -> "its backlog is being sorted by group; " + SEARCHING.hint(queue);
             case SEARCHING -> RejectionHints.of(Obstacle.SEARCHING, label, "");

@@ -10,6 +10,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.LevelRule;
@@ -107,7 +108,8 @@ final class ItemStatus {
                         + "deleted or in another queue"
                         + (done == null ? "; with 'ftq queue set --keep-done', a queue keeps done items" : ""));
         RejectedException refusal = moved.explain(gone, id, reader);
-        if (mayBeLost && refusal.detail().isEmpty()) {
+        if (mayBeLost
+                && RejectionHints.withDetails(refusal.rejection()).detail().isEmpty()) {
             throw new RejectedException(
                     Reason.NO_SUCH_ITEM,
                     "this cluster does not know the id " + id + "; a restore may have lost the item");

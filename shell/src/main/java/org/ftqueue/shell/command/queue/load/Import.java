@@ -8,10 +8,12 @@ import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionDetail.MissingQueue;
 import org.ftqueue.records.Job;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -85,8 +87,11 @@ final class Import {
         int queueId = (int)
                 operations.readNow(new QueueCommand.Query.Id(plan.queue())).number();
         if (queueId < 0) {
-            throw Failures.of(
-                    new RejectedException(Reason.NO_SUCH_QUEUE, "there is no queue with label '" + plan.queue() + "'"));
+            throw Failures.of(new RejectedException(new Outcome.Rejected(
+                    Optional.empty(),
+                    Reason.NO_SUCH_QUEUE,
+                    "there is no queue with label '" + plan.queue() + "'",
+                    List.of(new MissingQueue(QueueRef.of(plan.queue()))))));
         }
         return queueId;
     }

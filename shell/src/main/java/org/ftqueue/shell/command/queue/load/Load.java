@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.RefusedStep;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.RepeatWarning;
@@ -72,8 +73,10 @@ final class Load {
                 // The step that is asked for may have been a halved one.
                 asksAgain &= failure.isRejected(Reason.REQUEST_ID_REUSED);
                 if (count == 1 || !(asksAgain || failure.isRejected(Reason.LIMIT_EXCEEDED))) {
-                    throw failure.because(
-                            String.valueOf(failure.getMessage()).replaceFirst("^operation [0-9]+ of [0-9]+: ", ""));
+                    throw failure.detail(RefusedStep.class)
+                            .map(step -> failure.because(
+                                    String.valueOf(failure.getMessage()).replace(step.prefix(), "")))
+                            .orElse(failure);
                 }
             }
         }

@@ -1,5 +1,8 @@
 package org.ftqueue.wire;
 
+import org.ftqueue.api.RejectionDetail.RefusedStep;
+import org.ftqueue.api.RejectionDetail.MissingRight;
+import org.ftqueue.api.QueueRef;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,22 +17,24 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail.LockedOut;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionDetail.QueueFull;
 import org.ftqueue.api.RejectionHints;
+import org.ftqueue.wire.datagram.ReplyList;
 import org.junit.jupiter.api.Test;
 
 class RejectionDetailsTest {
     private static List<String[]> rows() throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/rejection-details.txt")).stream()
+        return Files.readAllLines(Path.of("client/src/test/resources/rejection-details.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" \\| ?", -1))
                 .toList();
     }
 
     @Test
-    void theHintsAreThoseThatReleasedClientsRead() throws IOException {
+    void theHintsAreThoseThatReplicasHaveStored() throws IOException {
         Label queue = Label.of("q");
         assertThat(rows().stream().map(row -> row[1]))
                 .startsWith(
@@ -46,11 +51,12 @@ class RejectionDetailsTest {
     }
 
     @Test
-    void onlyAClientThatAskedGetsTheBytesOfADetail() throws IOException {
+    void eachHintGivesItsDetailsAndAClientReadsThem() throws IOException {
         for (String[] row : rows()) {
             Reason reason = Reason.valueOf(row[0]);
-            Outcome outcome = Outcome.rejected(reason, row[1]);
+            Outcome stored = Outcome.rejected(reason, row[1]);
             for (boolean asked : List.of(false, true)) {
+                Outcome outcome = asked ? RejectionHints.withDetails(stored) : stored;
                 boolean detailed = asked && !row[2].isEmpty();
                 WireWriter expected =
                         new WireWriter().u8(0x82).u64(1).u8(detailed ? 4 : 2).position(Position.NONE);
@@ -60,12 +66,50 @@ class RejectionDetailsTest {
                 expected.u16(reason.code()).raw(row[1].getBytes(StandardCharsets.UTF_8));
 
                 WireWriter out = new WireWriter();
-                FrameCodec.answer(out, 1, outcome, asked);
+                FrameCodec.answer(out, 1, outcome);
 
                 byte[] body = Arrays.copyOfRange(out.array(), 8, out.length());
                 assertThat(body).as(row[1]).isEqualTo(expected.toByteArray());
                 assertThat(FrameCodec.decodeNode(new WireReader(body))).isEqualTo(new NodeFrame.Answer(1, outcome));
+                assertThat(ReplyList.decode(ReplyList.encode(List.of(outcome)))).containsExactly(outcome);
             }
         }
+    }
+
+    @Test
+    void wordsThatMakeALabelTooLongGiveNoDetail() {
+        String label = "\u00e9".repeat(200);
+        for (Outcome outcome : List.of(
+                Outcome.rejected(Reason.NO_SUCH_QUEUE, "there is no queue with label '" + label + "'"),
+                Outcome.rejected(Reason.ACCESS_DENIED, "'ann' needs the right 'push' on queue '" + label + "'"))) {
+            assertThat(RejectionHints.withDetails(outcome)).isEqualTo(outcome);
+        }
+    }
+
+    @Test
+    void theDetailsBeforeAnUnknownKindAreRead() {
+        byte[] known = Golden.bytes("details");
+        byte[] newer = new WireWriter().raw(known).u8(99).u64(-1).toByteArray();
+
+        assertThat(DetailCodec.decode(newer))
+                .isEqualTo(DetailCodec.decode(known))
+                .containsExactly(new MissingRight("ann", "push", QueueRef.of(Label.of("q"))), new RefusedStep(1, 2));
+        assertThat(DetailCodec.decode(new byte[] {99, 1})).isEmpty();
+    }
+
+    @Test
+    void aStepIsNotTheCauseOfARejection() {
+        QueueFull full = new QueueFull("q", false, 1, 2, 3);
+        Outcome.Rejected alone = detailed(Reason.LIMIT_EXCEEDED, RejectionHints.of(full));
+        Outcome.Rejected step = detailed(Reason.LIMIT_EXCEEDED, "operation 2 of 3: " + alone.hint());
+
+        assertThat(new RejectedException(step).detail()).contains(full);
+        assertThat(step.withoutStep()).isEqualTo(alone);
+        assertThat(detailed(Reason.LEASE_LOST, "operation 2 of 3: it is over").detail())
+                .isEmpty();
+    }
+
+    private static Outcome.Rejected detailed(Reason reason, String hint) {
+        return RejectionHints.withDetails((Outcome.Rejected) Outcome.rejected(reason, hint));
     }
 }

@@ -1,5 +1,7 @@
 package org.ftqueue.api;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -8,18 +10,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.api.RejectionDetail.GroupFull;
 import org.ftqueue.api.RejectionDetail.LockedOut;
+import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionDetail.QueueFull;
+import org.ftqueue.api.RejectionDetail.RefusedStep;
 import org.ftqueue.api.RejectionDetail.UnknownOperation;
 
 /**
- * Writes and reads the hints that stand for a {@link RejectionDetail}; only the workers' {@code MissingRight} parses another. Their words never change:
- * replicas store and compare them, and released clients read them. So a detail needs no stored form of its own, and is also known
- * for the answers of released nodes. Thread-safe.
+ * Writes the hints that stand for a {@link RejectionDetail}, and derives the details from them. Replicas store and compare only the hint,
+ * so its words never change, and a detail needs no stored form. This is the only parser of hints: clients get the details. Thread-safe.
  */
 public final class RejectionHints {
     /** In a hint of {@link Reason#NO_SPACE}, before the name of a group. */
     public static final String LARGEST_GROUP = "; its largest group is ";
+
+    /** Begins the hint of {@link RejectionDetail.DueTooLate}, before the cluster's time. */
+    public static final String DUE_TOO_LATE = "an item is due in at most 366 days, and the cluster's time is ";
 
     private static final String PAUSED = "' is paused; 'ftq queue resume' lets it deliver again";
     private static final String RATE = "' has reached its rate,";
@@ -27,6 +33,7 @@ public final class RejectionHints {
     private static final String SEARCHING =
             "' is still searching for an item that no earlier item of its group holds back";
     private static final String GROUPS = "' waits for an earlier item of its group, which is leased or delayed";
+    private static final String PAUSED_GROUP = "' is in a paused group; 'ftq group resume' ends a pause";
     private static final String STALLED =
             ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
     private static final String CANCELLED = " is over: the item was cancelled";
@@ -43,7 +50,11 @@ public final class RejectionHints {
             Pattern.compile("^the new node has (\\d{1,18}) of (\\d{1,18}) bytes of the backlog; ask again$");
     private static final Pattern GRANT = Pattern.compile("(?s)^'(.+)" + LOCKED_OUT + "'\\1' admin$");
     private static final Pattern MOVED_ITEM = Pattern.compile("^item \\S+" + MOVED + "$");
-    private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,3}) of \\d+: ");
+    private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,3}) of (\\d{1,4}): ");
+    private static final Pattern NEEDS_RIGHT = Pattern.compile(
+            "(?s)^'(.{1,255}?)'(?: with key \\S{1,64})? needs the right '(\\w{1,32})' on queue (?:'(.{1,255})'|id (\\d{1,9}))$");
+    private static final Pattern NO_QUEUE =
+            Pattern.compile("(?s)there is no queue with (?:label '(.{1,255})'|id (-?\\d{1,9}+)(?!\\d))");
     private static final Pattern HIDDEN_QUEUE =
             Pattern.compile("' on the (?:follow-up's )?queue of (schedule|batch) '");
     private static final Pattern OPCODE = Pattern.compile("^opcode (\\d{1,3}) is no ");
@@ -63,6 +74,7 @@ public final class RejectionHints {
             case MAX_LEASED -> queue + MAX_LEASED + " " + value;
             case SEARCHING -> queue + SEARCHING;
             case GROUPS -> "each ready item of " + queue + GROUPS;
+            case PAUSED_GROUP -> "each ready item of " + queue + PAUSED_GROUP;
             case STALLED -> queue + "' is stalled: no node that answers has a valid copy of chunk " + value + STALLED;
         };
     }
@@ -99,27 +111,6 @@ public final class RejectionHints {
         return "lease " + lease + CANCELLED;
     }
 
-    /** Returns whether space is short because of a large group of a fair queue. Its small groups can still push then. */
-    public static boolean blamesAGroup(Outcome.Rejected refusal) {
-        return refusal.reason() == Reason.NO_SPACE && refusal.hint().contains(LARGEST_GROUP);
-    }
-
-    /** Returns the queue of the refused step as that push names it, which may be by id; empty if the refusal names no push. */
-    public static Optional<QueueRef> refusedTarget(Outcome.Rejected refusal, List<QueueCommand> steps) {
-        return Optional.of(STEP.matcher(refusal.hint()))
-                .filter(Matcher::find)
-                .flatMap(step -> steps.stream().skip(number(step, 1) - 1).findFirst())
-                .map(step -> step instanceof QueueCommand.Push push ? push.queue() : null);
-    }
-
-    /** Returns the refusal of a transaction without the number of its step. */
-    public static Outcome.Rejected withoutStep(Outcome.Rejected refusal) {
-        return new Outcome.Rejected(
-                refusal.position(),
-                refusal.reason(),
-                STEP.matcher(refusal.hint()).replaceFirst(""));
-    }
-
     /** Returns {@code schedule} or {@code batch} if the rejection is about one that exists and may be another client's; otherwise empty. */
     public static Optional<String> contestedName(Outcome.Rejected refusal) {
         return switch (refusal.reason()) {
@@ -131,9 +122,42 @@ public final class RejectionHints {
         };
     }
 
-    /** Returns the detail of a rejection; empty if it has none. */
-    static Optional<RejectionDetail> read(Reason reason, String hint) {
+    /** Returns the outcome for a client that wants details: a rejection gets those of its hint, and any other outcome is unchanged. */
+    public static Outcome withDetails(Outcome outcome) {
+        return outcome instanceof Outcome.Rejected refusal ? withDetails(refusal) : outcome;
+    }
+
+    /** Returns the rejection with the details of its hint. */
+    public static Outcome.Rejected withDetails(Outcome.Rejected refusal) {
+        Optional<RefusedStep> step = Optional.of(STEP.matcher(refusal.hint()))
+                .filter(Matcher::lookingAt)
+                .map(found -> new RefusedStep((int) number(found, 1), (int) number(found, 2)));
+        String own = refusal.hint()
+                .substring(step.map(found -> found.prefix().length()).orElse(0));
+        List<RejectionDetail> details = new ArrayList<>(2);
+        cause(refusal.reason(), own).ifPresent(details::add);
+        step.ifPresent(details::add);
+        if (refusal.reason() == Reason.NO_SUCH_QUEUE) {
+            Optional.of(NO_QUEUE.matcher(own))
+                    .filter(Matcher::find)
+                    .flatMap(found -> queue(found, 1))
+                    .ifPresent(queue -> details.add(new RejectionDetail.MissingQueue(queue)));
+        }
+        return details.isEmpty()
+                ? refusal
+                : new Outcome.Rejected(refusal.position(), refusal.reason(), refusal.hint(), details);
+    }
+
+    /** Returns the detail whose kind is below that of a refused step; empty if there is none. */
+    private static Optional<RejectionDetail> cause(Reason reason, String hint) {
         return switch (reason) {
+            case ACCESS_DENIED ->
+                Optional.of(NEEDS_RIGHT.matcher(hint))
+                        .filter(Matcher::matches)
+                        .flatMap(found ->
+                                queue(found, 3).map(queue -> new MissingRight(found.group(1), found.group(2), queue)));
+            case NO_SPACE ->
+                hint.contains(LARGEST_GROUP) ? Optional.of(new RejectionDetail.LargeGroup()) : Optional.empty();
             case QUEUE_EMPTY -> obstacle(hint);
             case LIMIT_EXCEEDED ->
                 find(
@@ -153,7 +177,10 @@ public final class RejectionHints {
                                         Objects.toString(full.group(1), ""),
                                         number(full, 3),
                                         number(full, 5),
-                                        number(full, 4))));
+                                        number(full, 4))))
+                        .or(() -> hint.startsWith(DUE_TOO_LATE)
+                                ? Optional.of(new RejectionDetail.DueTooLate())
+                                : Optional.empty());
             case BUSY -> find(COPIED, hint, copy -> new CopyProgress(number(copy, 1), number(copy, 2)));
             case ITEM_GONE, NO_SUCH_QUEUE -> find(MOVED_ITEM, hint, moved -> new RejectionDetail.Moved());
             case LEASE_LOST ->
@@ -174,6 +201,7 @@ public final class RejectionHints {
                 case MAX_LEASED -> withoutValue.endsWith(MAX_LEASED);
                 case SEARCHING -> hint.endsWith(SEARCHING);
                 case GROUPS -> hint.endsWith(GROUPS);
+                case PAUSED_GROUP -> hint.endsWith(PAUSED_GROUP);
                 case STALLED -> hint.endsWith(STALLED);
             };
             if (found) {
@@ -186,6 +214,17 @@ public final class RejectionHints {
     private static Optional<RejectionDetail> find(
             Pattern pattern, String hint, Function<Matcher, RejectionDetail> detail) {
         return Optional.of(pattern.matcher(hint)).filter(Matcher::find).map(detail);
+    }
+
+    /** Reads a label from this group, or else an id from the next. Returns empty if other words make the label too long. */
+    private static Optional<QueueRef> queue(Matcher found, int group) {
+        String label = found.group(group);
+        if (label == null) {
+            return Optional.of(QueueRef.of((int) number(found, group + 1)));
+        }
+        return label.getBytes(StandardCharsets.UTF_8).length > Label.MAX_BYTES
+                ? Optional.empty()
+                : Optional.of(QueueRef.of(Label.of(label)));
     }
 
     private static long number(Matcher found, int group) {
