@@ -24,8 +24,6 @@ import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.client.StateReader;
 import org.ftqueue.client.Worker;
 import org.ftqueue.text.TextLines;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
 import org.ftqueue.wire.queue.SettingEffects;
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +41,6 @@ class ClientJarTest {
             RelayAccess.class,
             RemoteWork.class,
             RemoteWorker.class,
-            QueueCodec.class,
-            WorkCodec.class,
             SettingEffects.class,
             TextLines.class);
 

@@ -580,10 +580,7 @@ class ArchitectureTest {
     void packagesDoNotKnowEachOtherInCircles() {
         check(slices().matching("org.ftqueue.(**)")
                 .should()
-                .beFreeOfCycles()
-                // Released names that only delegate.
-                .ignoreDependency(
-                        isOneOf(ROOT + "wire.QueueCodec", ROOT + "wire.WorkCodec"), DescribedPredicate.alwaysTrue()));
+                .beFreeOfCycles());
     }
 
     private static DescribedPredicate<JavaClass> isOneOf(String... names) {

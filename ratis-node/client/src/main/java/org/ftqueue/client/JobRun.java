@@ -159,11 +159,6 @@ public final class JobRun {
         return policy;
     }
 
-    /** Gives the {@link #policy} to ftqueue-outbox 0.7.0, which a build may combine with this client: what it adds to a key. */
-    public Optional<String> testKit() {
-        return policy.commitsAreShared() ? Optional.empty() : Optional.of(policy.effectKey(item));
-    }
-
     /** Forgets the output that a crash would lose, so that the handler can be called again, under this policy. */
     synchronized void restart(RunPolicy next) {
         policy = next;

@@ -24,10 +24,6 @@ public final class RunningWorkers {
         atEnd = lastEnds;
     }
 
-    /** As {@link #follow}, for ftqueue-outbox 0.7.0, which a build may combine with this client. */
-    public static void afterEachStart(Runnable action) {
-        atStart = client -> action.run();
-    }
 
     /** Returns whether a handler runs on this thread. */
     public static boolean isInHandler() {

@@ -280,26 +280,26 @@ class GoldenQueueTest {
     /** Decodes by the names that programs of 0.2.0 use, which call those of today. */
     @Test
     void repliesAreTheirGoldenBytes() {
-        assertGolden("reply-number", -1L, QueueReplies::number, QueueCodec::decodeNumber);
-        assertGolden("reply-items", List.of(Item.of(42), Item.of("x")), ItemReplies::items, QueueCodec::decodeItems);
+        assertGolden("reply-number", -1L, QueueReplies::number, QueueReplies::decodeNumber);
+        assertGolden("reply-items", List.of(Item.of(42), Item.of("x")), ItemReplies::items, QueueReplies::decodeItems);
         QueuePage page = new QueuePage(List.of(new QueuePage.QueueSummary(1, JOBS, 2, 3, 9, 6)), 1, true);
-        assertGolden("reply-page", page, QueueReplies::page, QueueCodec::decodePage);
-        assertGolden("reply-limits", SMALL, QueueReplies::limitsReply, QueueCodec::decodeLimits);
+        assertGolden("reply-page", page, QueueReplies::page, QueueReplies::decodePage);
+        assertGolden("reply-limits", SMALL, QueueReplies::limitsReply, QueueReplies::decodeLimits);
     }
 
     @Test
     void repliesOfLevelTwoAreTheirGoldenBytes() {
         List<LeasedItem> items =
                 List.of(new LeasedItem(LEASE, Item.of(42)), new LeasedItem(new Lease(3, 1043, 2), Item.of("x")));
-        assertGolden("reply-leased-items", items, ItemReplies::leasedItems, WorkCodec::decodeLeasedItems);
+        assertGolden("reply-leased-items", items, ItemReplies::leasedItems, QueueReplies::decodeLeasedItems);
         List<byte[]> replies = List.of(new byte[0], QueueReplies.number(1));
-        assertGolden("reply-transaction", replies, QueueReplies::replies, WorkCodec::decodeReplies);
+        assertGolden("reply-transaction", replies, QueueReplies::replies, QueueReplies::decodeReplies);
         QueuePage.QueueSummary summary = new QueuePage.QueueSummary(1, JOBS, 2, 9, 9, 3);
         QueueTraffic traffic = new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty());
         QueueDetails details = new QueueDetails(summary, 3, 1, 4, 5_000, QueueOptions.DEFAULT, traffic);
-        assertGolden("reply-details", details, QueueReplies::details, WorkCodec::decodeDetails);
+        assertGolden("reply-details", details, QueueReplies::details, QueueReplies::decodeDetails);
         QueueDetails.Page page = new QueueDetails.Page(List.of(details), 1, true);
-        assertGolden("reply-details-page", page, QueueReplies::page, WorkCodec::decodePage);
+        assertGolden("reply-details-page", page, QueueReplies::page, QueueReplies::decodeDetailsPage);
     }
 
     @Test

@@ -20,9 +20,6 @@ public interface OnceTransactions {
         /** Runs first in the transaction. */
         void work(Connection connection) throws Exception;
 
-        /** Has no effect. It stays because the API of 0.8.0 has it. */
-        default void used() {}
-
         /** The effect has set a savepoint. Returns what follows a rollback to it. */
         default Runnable savepoint() {
             return () -> {};
