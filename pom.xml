@@ -89,6 +89,9 @@
 
     <!-- When the tar file, the .deb, and the libraries' sources and Javadoc are made. Profiles that need them set it. -->
     <packages.phase>none</packages.phase>
+    <!-- The four libraries set the phase to generate-sources, and all but the client set their package. -->
+    <library.phase>none</library.phase>
+    <library.package>none</library.package>
 
     <!-- Options of the JVM that runs the tests: small, one collector thread, quick to start and to hash passwords. -->
     <test.jvm.options>-Xmx${test.heap} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:ReservedCodeCacheSize=160m -XX:CompileThresholdScaling=2 -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
@@ -394,6 +397,26 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.3.1</version>
+          <executions>
+            <execution>
+              <!-- For LibraryVersions. A jar gets this file anyway, but target/classes does not. -->
+              <id>library-version</id>
+              <phase>${library.phase}</phase>
+              <goals>
+                <goal>copy-resources</goal>
+              </goals>
+              <configuration>
+                <outputDirectory>${project.build.outputDirectory}/META-INF/maven/org.ftqueue/${project.artifactId}</outputDirectory>
+                <propertiesEncoding>UTF-8</propertiesEncoding>
+                <resources>
+                  <resource>
+                    <directory>../client/src/main/version</directory>
+                    <filtering>true</filtering>
+                  </resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -471,6 +494,49 @@
             <!-- The longest first, as it happens: all JVMs end at about the same time. -->
             <runOrder>reversealphabetical</runOrder>
           </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+          <executions>
+            <execution>
+              <!-- A library checks the versions with its own copy of this class, since an older client lacks it. -->
+              <id>library-version</id>
+              <phase>${library.phase}</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target>
+                  <copy todir="${project.build.directory}/generated-sources/version/org/ftqueue/${library.package}">
+                    <fileset file="../client/src/main/java/org/ftqueue/env/LibraryVersions.java"/>
+                    <filterchain>
+                      <replacestring from="package org.ftqueue.env;" to="package org.ftqueue.${library.package};"/>
+                      <replacestring from="public " to=""/>
+                    </filterchain>
+                  </copy>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>add-source</goal>
+              </goals>
+              <configuration>
+                <sources>
+                  <source>${project.build.directory}/generated-sources/version</source>
+                </sources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>

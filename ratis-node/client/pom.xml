@@ -15,6 +15,7 @@
   <description>What a program needs to talk to a cluster: commands, their bytes, sockets. Netty, and nothing of the node.</description>
 
   <properties>
+    <library.phase>generate-sources</library.phase>
     <!-- Those that wait for the network first. -->
     <test.order>alphabetical</test.order>
   </properties>

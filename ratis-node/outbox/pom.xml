@@ -15,6 +15,8 @@
   <description>Pushes that commit with a JDBC transaction, and database effects that commit once.</description>
 
   <properties>
+    <library.phase>generate-sources</library.phase>
+    <library.package>outbox</library.package>
     <test.jvms>1</test.jvms>
   </properties>
 
@@ -72,6 +74,14 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -15,6 +15,8 @@
   <description>Jobs and workers for Spring Boot 3.5 and 4.</description>
 
   <properties>
+    <library.phase>generate-sources</library.phase>
+    <library.package>spring</library.package>
     <test.jvms>1</test.jvms>
   </properties>
 
@@ -175,6 +177,14 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>

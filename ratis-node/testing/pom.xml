@@ -15,6 +15,8 @@
   <description>A real client on the real state machine, in memory, with a clock that the test moves.</description>
 
   <properties>
+    <library.phase>generate-sources</library.phase>
+    <library.package>testing</library.package>
     <test.jvms>1</test.jvms>
     <maven.source.excludeResources>true</maven.source.excludeResources>
   </properties>
@@ -91,6 +93,14 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

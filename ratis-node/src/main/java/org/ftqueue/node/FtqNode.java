@@ -1,5 +1,6 @@
 package org.ftqueue.node;
 
+import org.ftqueue.env.LibraryVersions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ public final class FtqNode implements AutoCloseable {
     /** Starting it again would not help: it runs under the wrong version, directory or configuration. */
     public static final int EXIT_CANNOT_START = 7;
 
-    private static final String VERSION = "0.10.0";
+    private static final String VERSION = LibraryVersions.ofClient().orElseThrow();
     private static final int EVENT_THREADS = 2;
 
     /** Less than supervisors wait before they kill a process, and more than it takes to write and close everything. */

@@ -1,5 +1,6 @@
 package org.ftqueue.ordering;
 
+import org.ftqueue.env.LibraryVersions;
 import org.ftqueue.api.Level;
 
 /**
@@ -11,7 +12,7 @@ public final class NewerVersionException extends RuntimeException {
 
     /** @param what one line without an end */
     public NewerVersionException(String what) {
-        super(what + "; this is FTQueue " + Level.NEWEST.since());
+        super(what + "; this is FTQueue " + LibraryVersions.ofClient().orElseThrow());
     }
 
     /** @param needed at which the cluster is */

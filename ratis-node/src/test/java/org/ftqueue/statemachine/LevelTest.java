@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine;
 
+import org.ftqueue.env.LibraryVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.statemachine.Rig.create;
@@ -108,7 +109,7 @@ class LevelTest {
         assertThatThrownBy(() -> rig.one(Envelope.raiseLevel(LevelCodec.encode(later))))
                 .isInstanceOf(NewerVersionException.class)
                 .hasMessage("the cluster is at level " + later.number() + " and needs FTQueue 9.1.0 or newer; this is"
-                        + " FTQueue " + Level.NEWEST.since());
+                        + " FTQueue " + LibraryVersions.ofClient().orElseThrow());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import org.ftqueue.env.LibraryVersions;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -85,6 +86,7 @@ final class Dispatcher {
     }
 
     Dispatcher(ClientOptions options, Clock clock, EventThread thread, Route.Maker routes) {
+LibraryVersions.requireOne();
         this.options = options;
         this.clock = clock;
         this.thread = thread;

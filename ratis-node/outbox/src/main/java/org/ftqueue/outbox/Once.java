@@ -54,12 +54,14 @@ public final class Once {
 
     /** Returns the default settings for a database. From now on, repeated jobs look there for pushes that they owe. Does not block. */
     public static Once in(DataSource database) {
+LibraryVersions.requireOne();
         KnownDatabases.add(database);
         return inNamed(database);
     }
 
     /** As {@link #in}, for a DataSource whose targets {@link #addDatabase} has got. For FTQueue's own libraries, not for applications. */
     public static Once inNamed(DataSource database) {
+LibraryVersions.requireOne();
         return new Once(database, new JdbcTransactions(database), null, DEFAULT_KEEP, false);
     }
 
@@ -157,6 +159,7 @@ public final class Once {
      * @param schemas further schemas with their own {@code ftq_once}, or databases of MySQL; {@code *} stands for any text
      */
     public static void addDatabase(DataSource database, String... schemas) {
+LibraryVersions.requireOne();
         KnownDatabases.name(database, checkedSchemas(schemas), false);
     }
 
@@ -169,6 +172,7 @@ public final class Once {
      * FTQueue's own libraries, not for applications.
      */
     public static void addForSweep(DataSource database, String... schemas) {
+LibraryVersions.requireOne();
         KnownDatabases.name(database, checkedSchemas(schemas), true);
     }
 
@@ -179,6 +183,7 @@ public final class Once {
 
     /** Creates {@code ftq_once}, unless it exists. Several instances may do so at once. Blocks. */
     public static void createTable(DataSource database) throws SQLException {
+LibraryVersions.requireOne();
         new OnceDatabase(database).autoCommitted(OnceTable::create);
         KnownDatabases.add(database);
     }
