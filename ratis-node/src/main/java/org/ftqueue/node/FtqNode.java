@@ -1,6 +1,5 @@
 package org.ftqueue.node;
 
-import org.ftqueue.env.LibraryVersions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -47,6 +46,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.FileErrors;
+import org.ftqueue.env.LibraryVersions;
 import org.ftqueue.env.LogOutput;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;

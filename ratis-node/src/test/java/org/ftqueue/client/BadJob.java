@@ -81,7 +81,7 @@ record BadJob(Reason reason, Consumer<GuardedQueues> setup, String script, Fate 
                         Fate.GOES_BACK,
                         "'batch'"));
             case NO_SPACE -> List.of(scripted(reason, Fate.WAITS_FOR_SPACE, HINT));
-            case TOO_LARGE, MALFORMED, NOT_YET -> List.of(scripted(reason, Fate.GOES_BACK, HINT));
+            case TOO_LARGE, MALFORMED, NOT_YET, UNKNOWN -> List.of(scripted(reason, Fate.GOES_BACK, HINT));
             case LEASE_LOST -> List.of(scripted(reason, Fate.GOES_BACK, "lost"));
             case BUSY, NO_LEADER, STOPPING, WINDOW_FULL, OUT_OF_ORDER, SESSION_EXPIRED ->
                 List.of(scripted(reason, Fate.DONE, ""));

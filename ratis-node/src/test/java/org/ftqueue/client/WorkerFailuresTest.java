@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.UnreliableCluster.QUEUE;
 
@@ -157,13 +158,14 @@ class WorkerFailuresTest extends WorkerFixture {
                 .containsExactly(Optional.empty(), Optional.of("java.io.IOException: down"));
     }
 
-    @Test
-    void aRefusalForTheLevelNeverUsesUpAnAttempt() {
+    @ParameterizedTest
+    @EnumSource(names = {"NOT_YET", "UNKNOWN"})
+    void aRefusalForTheLevelOrAnUnknownReasonNeverUsesUpAnAttempt(Reason reason) {
         allowDeliveries(1);
         push("early", "good");
         work(JOBS, 1, item -> {
             if (item.text().equals("early")) {
-                throw new IllegalStateException(new RejectedException(Reason.NOT_YET, "needs a higher level"));
+                throw new IllegalStateException(new RejectedException(reason, "as scripted"));
             }
         });
         cluster.pass(MINUTE);

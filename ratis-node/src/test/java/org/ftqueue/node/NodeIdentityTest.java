@@ -146,7 +146,8 @@ class NodeIdentityTest {
     void anotherFormatIsRefused() throws Exception {
         write("{\"cluster\":\"demo\",\"id\":\"n1\",\"level\":99,\"needs\":\"1.4.0\",\"formatVersion\":4}");
         assertThat(refusal("demo", N1))
-                .isEqualTo(directory() + " is at level 99 and needs FTQueue 1.4.0 or newer; this is FTQueue " + FtqNode.version());
+                .isEqualTo(directory() + " is at level 99 and needs FTQueue 1.4.0 or newer; this is FTQueue "
+                        + FtqNode.version());
         write("{\"cluster\":\"demo\",\"id\":\"n1\",\"level\":2,\"needs\":\"1.5.0\",\"formatVersion\":5}");
         assertThat(refusal("demo", N1)).contains("needs FTQueue 1.5.0 or newer");
         write("{\"cluster\":\"demo\",\"id\":\"n1\",\"clusterId\":\"\",\"formatVersion\":2}");

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine;
 
-import org.ftqueue.env.LibraryVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.statemachine.Rig.create;
@@ -18,6 +17,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.env.LibraryVersions;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.queue.QueueReplies;

@@ -10,7 +10,6 @@ import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.RevokedCertificate;
-import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 
@@ -56,7 +55,7 @@ record RandomAccessCommands(Random random) {
     }
 
     private Rights rights() {
-        return Rights.of(Right.values()[random.nextInt(Right.values().length)]);
+        return Rights.of(Rights.ALL.list().get(random.nextInt(Rights.ALL.list().size())));
     }
 
     private String key() {

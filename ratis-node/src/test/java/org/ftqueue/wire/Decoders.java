@@ -90,6 +90,11 @@ enum Decoders {
     ACCESS_SESSIONS("AccessCodec.decodeSessions", AccessCodec::decodeSessions, Stream.of("access-reply-sessions")),
     ACCESS_CHAT("AccessCodec.decodeChatRules", AccessCodec::decodeChatRules, Stream.of("access-reply-chat-rules")),
     ACCESS_RULES("AccessCodec.decodeRules", AccessCodec::decodeRules, Stream.of("access-reply-rules")),
+    STORED_CHAT(
+            "AccessCodec.decodeStoredChatRules",
+            AccessCodec::decodeStoredChatRules,
+            Stream.of("access-reply-chat-rules")),
+    STORED_RULES("AccessCodec.decodeStoredRules", AccessCodec::decodeStoredRules, Stream.of("access-reply-rules")),
     SENT("ChatCodec.decodeSent", ChatCodec::decodeSent, Stream.of("chat-reply-sent")),
     ACCOUNT(
             "ChatCodec.decodeAccountInfo",

@@ -64,17 +64,6 @@ class EveryDecoderTest {
             "SqsCodec.definition",
             "SqsCodec.tasks");
 
-    /** They only call a listed one. */
-    private static final Set<String> FORMER_NAMES = Set.of(
-            "QueueCodec.decodeNumber",
-            "QueueCodec.decodeItems",
-            "QueueCodec.decodePage",
-            "QueueCodec.decodeLimits",
-            "WorkCodec.decodeLeasedItems",
-            "WorkCodec.decodeReplies",
-            "WorkCodec.decodeDetails",
-            "WorkCodec.decodePage");
-
     /** Read by the state machine and by restores, whose tests damage them. */
     private static final List<String> SNAPSHOTS = List.of(
             "snapshot",
@@ -124,7 +113,6 @@ class EveryDecoderTest {
     void everyMethodThatTakesBytesIsListed() {
         Set<String> listed = new TreeSet<>(TELL_APART);
         listed.addAll(PARTS);
-        listed.addAll(FORMER_NAMES);
         for (Decoders decoder : Decoders.values()) {
             if (decoder != Decoders.STREAM) {
                 listed.add(decoder.method());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -96,7 +97,7 @@ class ProtocolDocumentTest {
 
     @Test
     void everyReasonIsInTheTable() {
-        for (Reason reason : Reason.values()) {
+        for (Reason reason : EnumSet.complementOf(EnumSet.of(Reason.UNKNOWN))) {
             assertRow("| " + reason + " | " + reason.code() + " | " + (reason.passing() ? "yes" : "no") + " |");
         }
     }

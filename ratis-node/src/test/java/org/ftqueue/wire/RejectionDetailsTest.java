@@ -1,8 +1,5 @@
 package org.ftqueue.wire;
 
-import org.ftqueue.api.RejectionDetail.RefusedStep;
-import org.ftqueue.api.RejectionDetail.MissingRight;
-import org.ftqueue.api.QueueRef;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,11 +13,14 @@ import org.ftqueue.api.CopyProgress;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail.LockedOut;
+import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionDetail.QueueFull;
+import org.ftqueue.api.RejectionDetail.RefusedStep;
 import org.ftqueue.api.RejectionHints;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.junit.jupiter.api.Test;

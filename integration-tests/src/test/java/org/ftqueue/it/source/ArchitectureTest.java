@@ -578,9 +578,7 @@ class ArchitectureTest {
 
     @Test
     void packagesDoNotKnowEachOtherInCircles() {
-        check(slices().matching("org.ftqueue.(**)")
-                .should()
-                .beFreeOfCycles());
+        check(slices().matching("org.ftqueue.(**)").should().beFreeOfCycles());
     }
 
     private static DescribedPredicate<JavaClass> isOneOf(String... names) {

@@ -1,6 +1,5 @@
 package org.ftqueue.api;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,7 +54,9 @@ public record BatchInfo(
         /** It has ended, but its follow-up was rejected. The cluster keeps trying. */
         BLOCKED(3),
         /** Its follow-up was pushed. */
-        FINISHED(4);
+        FINISHED(4),
+        /** A state of a newer node that this version does not know. */
+        UNKNOWN(255);
 
         private final int code;
 
@@ -71,15 +72,6 @@ public record BatchInfo(
         /** Returns its name in commands and JSON, such as {@code open}. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
-        }
-
-        /** Returns the state with this {@link #code}, or throws {@link IllegalArgumentException}. */
-        public static State ofCode(int code) {
-            return Arrays.stream(values())
-                    .filter(state -> state.code == code)
-                    .findFirst()
-                    .orElseThrow(() ->
-                            new IllegalArgumentException("the state of a batch is " + code + ", 1 to 4 is allowed"));
         }
     }
 

@@ -24,7 +24,9 @@ public record ChatRules(Mode mode, List<String> clients) {
         /** Every client may chat, also while access control is on. Always so below level 3. */
         OPEN(2),
         /** Nobody may chat, also while access control is off. Accounts and messages are kept. */
-        OFF(3);
+        OFF(3),
+        /** A mode of a newer node that this version does not know. Only replies have it; a node refuses it in a command. */
+        UNKNOWN(255);
 
         private final int code;
 
@@ -43,13 +45,13 @@ public record ChatRules(Mode mode, List<String> clients) {
         }
 
         /**
-         * Returns the mode with this code.
+         * Returns the mode with this code; never {@link #UNKNOWN}.
          *
          * @throws IllegalArgumentException if there is none
          */
         public static Mode ofCode(int code) {
             for (Mode mode : values()) {
-                if (mode.code == code) {
+                if (mode.code == code && mode != UNKNOWN) {
                     return mode;
                 }
             }

@@ -35,12 +35,14 @@ public record GroupInfo(
             Optional<Limit> heldBy) {
         this(group, ready, leased, delayed, maxLeased, rate, overrides, heldBy, false);
     }
-    /** A limit of a group. A group that has reached both is held by {@link #MAX_LEASED}. */
+    /** A limit of a group. A group that has reached both is held by {@link #MAX_LEASED}. The order is that of their codes. */
     public enum Limit {
         /** The limit on leased items. */
         MAX_LEASED("maxLeased"),
         /** The rate. */
-        RATE("rate");
+        RATE("rate"),
+        /** A limit of a newer node that this version does not know. */
+        UNKNOWN("unknown");
 
         private final String word;
 

@@ -26,7 +26,9 @@ public record Identity(Kind kind, String name, String key) {
         UNKNOWN(0),
         CLIENT(1),
         /** A node of the cluster, or whoever has its certificate. */
-        NODE(2);
+        NODE(2),
+        /** A kind of a newer node that this version does not know. Only a listing of sessions has it. */
+        OTHER(255);
 
         private final int code;
 
@@ -39,13 +41,15 @@ public record Identity(Kind kind, String name, String key) {
         }
 
         public static Optional<Kind> ofCode(int code) {
-            return Arrays.stream(values()).filter(kind -> kind.code == code).findFirst();
+            return Arrays.stream(values())
+                    .filter(kind -> kind.code == code && kind != OTHER)
+                    .findFirst();
         }
     }
 
     public Identity {
         Objects.requireNonNull(kind, "kind");
-        if (kind == Kind.UNKNOWN ? !name.isEmpty() : !isName(name)) {
+        if (kind == Kind.UNKNOWN ? !name.isEmpty() : kind != Kind.OTHER && !isName(name)) {
             throw new IllegalArgumentException(
                     "this is not the name of " + (kind == Kind.NODE ? "a node" : "a client"));
         }

@@ -14,7 +14,9 @@ public enum ItemState {
     /** It is in the dead-letter queue of this queue. Seen from that queue, it has one of the other states. */
     DEAD(4),
     /** It was acknowledged, and its queue keeps it. A listing has such items only if it asks for them. From level 4 on. */
-    DONE(5);
+    DONE(5),
+    /** A state of a newer node that this version does not know. Only replies have it; a node refuses it in a filter. */
+    UNKNOWN(255);
 
     private static final ItemState[] ALL = values();
 
@@ -34,10 +36,10 @@ public enum ItemState {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the state with this {@link #code}, if there is one. */
+    /** Returns the state with this {@link #code}, if this version knows it; never {@link #UNKNOWN}. */
     public static Optional<ItemState> ofCode(int code) {
         for (ItemState state : ALL) {
-            if (state.code == code) {
+            if (state.code == code && state != UNKNOWN) {
                 return Optional.of(state);
             }
         }

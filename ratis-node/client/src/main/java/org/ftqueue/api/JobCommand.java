@@ -110,7 +110,9 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
             /** Its last failure has another time. */
             FAILED_AGAIN,
             /** It is leased, or not in the state that the action is for. */
-            OTHER_STATE
+            OTHER_STATE,
+            /** A verdict of a newer node that this version does not know. */
+            UNKNOWN
         }
 
         /**

@@ -103,7 +103,10 @@ public enum Reason {
     /** A different batch has this name already, or the item that waits with this unique key is a member of another batch. */
     BATCH_CONFLICT(113),
     /** The batch accepts no more members. */
-    BATCH_CLOSED(114);
+    BATCH_CLOSED(114),
+
+    /** A reason of a newer node that this version does not know. The rejection is definite, and its hint explains it. */
+    UNKNOWN(0);
 
     private final int code;
 
@@ -128,9 +131,10 @@ public enum Reason {
         return this == NOT_YET || this == MALFORMED;
     }
 
+    /** Returns the reason with this code, if this version knows it; never {@link #UNKNOWN}. */
     public static Optional<Reason> ofCode(int code) {
         for (Reason reason : values()) {
-            if (reason.code == code) {
+            if (reason.code == code && reason != UNKNOWN) {
                 return Optional.of(reason);
             }
         }

@@ -15,7 +15,9 @@ public enum Right {
     /** To create, configure, purge and destroy queues. */
     MANAGE(8),
     /** Everything, on every queue and in the cluster. */
-    ADMIN(16);
+    ADMIN(16),
+    /** One or more rights of a newer node that this version does not know. Only replies have it; a node refuses it in a command. */
+    UNKNOWN(32 | 64 | 128);
 
     private final int code;
 
@@ -23,7 +25,7 @@ public enum Right {
         this.code = code;
     }
 
-    /** One bit, so that several rights are a sum. */
+    /** One bit, so that several rights are a sum; for {@link #UNKNOWN}, all other bits of a byte. */
     public int code() {
         return code;
     }
@@ -35,7 +37,7 @@ public enum Right {
 
     public static Optional<Right> ofWord(String word) {
         return Arrays.stream(values())
-                .filter(right -> right.word().equals(word))
+                .filter(right -> right != UNKNOWN && right.word().equals(word))
                 .findFirst();
     }
 }

@@ -11,9 +11,11 @@ import java.util.stream.Collectors;
  */
 public record Rights(int codes) {
     public static final Rights NONE = new Rights(0);
-    public static final Rights ALL = of(Right.values());
 
-    private static final int HIGHEST = 31;
+    /** All rights that this version knows. */
+    public static final Rights ALL = of(Right.values()).minus(of(Right.UNKNOWN));
+
+    private static final int HIGHEST = 255;
 
     public Rights {
         if (codes < 0 || codes > HIGHEST) {
@@ -34,6 +36,14 @@ public record Rights(int codes) {
                             + ", several with commas between them"))));
         }
         return all;
+    }
+
+    /** Returns these rights for a command or stored data, or throws {@link IllegalArgumentException} if one is {@link Right#UNKNOWN}. */
+    public Rights requireKnown() {
+        if (has(Right.UNKNOWN)) {
+            throw new IllegalArgumentException("rights " + codes + " do not exist");
+        }
+        return this;
     }
 
     public boolean has(Right right) {

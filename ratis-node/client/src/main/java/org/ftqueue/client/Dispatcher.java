@@ -1,6 +1,5 @@
 package org.ftqueue.client;
 
-import org.ftqueue.env.LibraryVersions;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -23,6 +22,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.env.LibraryVersions;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
@@ -86,7 +86,7 @@ final class Dispatcher {
     }
 
     Dispatcher(ClientOptions options, Clock clock, EventThread thread, Route.Maker routes) {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         this.options = options;
         this.clock = clock;
         this.thread = thread;

@@ -53,7 +53,7 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
             OptionalLong asked =
                     remote.delay.stream().mapToLong(Duration::toMillis).findAny();
             return new RunEvent(remote.blame == Blame.JOB ? ofTheJob : Cause.WORKER_FAULT, thrown, remote.blame, asked);
-        } else if (isForTheLevel(thrown)) {
+        } else if (hasNobodysFault(thrown)) {
             return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.NOBODY, OptionalLong.empty());
         } else if (thrown instanceof WorkerFaultException fault && fault.isIntermittent()) {
             return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.APPLICATION, OptionalLong.empty());
@@ -63,13 +63,18 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
         return new RunEvent(thrown instanceof PermanentFailureException ? Cause.PERMANENT : ofTheJob, thrown);
     }
 
-    /** Returns whether the handler has let a refusal for the cluster's level escape, also as the cause of another exception. */
-    private static boolean isForTheLevel(Throwable thrown) {
+    /** A reason that this version does not know may be as harmless as a low level, so it uses up no delivery either. */
+    private static boolean isNobodysFault(Reason reason) {
+        return reason == Reason.NOT_YET || reason == Reason.UNKNOWN;
+    }
+
+    /** Returns whether the handler has let such a refusal escape, also as the cause of another exception. */
+    private static boolean hasNobodysFault(Throwable thrown) {
         return !(thrown instanceof PermanentFailureException)
                 && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                         .limit(MOST_CAUSES)
                         .anyMatch(cause ->
-                                cause instanceof RejectedException refusal && refusal.reason() == Reason.NOT_YET);
+                                cause instanceof RejectedException refusal && isNobodysFault(refusal.reason()));
     }
 
     /** Classifies the final refusal of an acknowledgement or a checkpoint whose lease is not known to be lost. */
@@ -85,7 +90,7 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
         String remedy = refusal.detail(MissingRight.class).map(Grants::remedy).orElse("") + repairOf(refusal, request);
         RuntimeException why = new RejectedException(
                 new Outcome.Rejected(refusal.position(), refusal.reason(), refusal.hint() + remedy, refusal.details()));
-        return refusal.reason() == Reason.NOT_YET
+        return isNobodysFault(refusal.reason())
                 ? new RunEvent(cause, FailureText.withoutFrames(why), Blame.NOBODY, OptionalLong.empty())
                 : new RunEvent(cause, FailureText.withoutFrames(why));
     }

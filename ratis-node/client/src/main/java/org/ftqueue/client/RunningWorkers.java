@@ -24,7 +24,6 @@ public final class RunningWorkers {
         atEnd = lastEnds;
     }
 
-
     /** Returns whether a handler runs on this thread. */
     public static boolean isInHandler() {
         return HandlerCall.currentItem().isPresent();

@@ -39,14 +39,16 @@ public final class LibraryVersions {
         for (String other : OTHERS) {
             Optional<String> version = of(loader, other);
             if (client.isPresent() && version.isPresent() && !version.equals(client)) {
-                throw new IllegalStateException(CLIENT + " has version " + client.get() + ", but " + other + " has version "
-                        + version.get() + "; give all dependencies of the group org.ftqueue the same version");
+                throw new IllegalStateException(
+                        CLIENT + " has version " + client.get() + ", but " + other + " has version " + version.get()
+                                + "; give all dependencies of the group org.ftqueue the same version");
             }
         }
     }
 
     private static Optional<String> of(ClassLoader loader, String artifact) {
-        try (InputStream in = loader.getResourceAsStream("META-INF/maven/org.ftqueue/" + artifact + "/pom.properties")) {
+        try (InputStream in =
+                loader.getResourceAsStream("META-INF/maven/org.ftqueue/" + artifact + "/pom.properties")) {
             if (in == null) {
                 return Optional.empty();
             }

@@ -4,6 +4,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
@@ -112,7 +114,7 @@ public final class AccessCodec {
             case REVOKE ->
                 new AccessCommand.Revoke(
                         in.text8("name"),
-                        new Rights(in.u8("rights")),
+                        new Rights(in.u8("rights")).requireKnown(),
                         Optional.of(in.text8("pattern")).filter(pattern -> !pattern.isEmpty()));
             case ADD_KEY ->
                 new AccessCommand.AddKey(
@@ -215,10 +217,20 @@ public final class AccessCodec {
         return out.toByteArray();
     }
 
+    /** Decodes a reply, which may have {@link org.ftqueue.api.Right#UNKNOWN}. */
     public static AccessRules decodeRules(byte[] reply) {
-        return new WireReader(reply).whole("access rules", in -> {
+        return rules(reply, AccessCodec::grantOfReply);
+    }
+
+    /** Decodes the same bytes in a snapshot, and refuses an unknown right. */
+    public static AccessRules decodeStoredRules(byte[] stored) {
+        return rules(stored, AccessCodec::grant);
+    }
+
+    private static AccessRules rules(byte[] bytes, Function<WireReader, AccessGrant> grant) {
+        return new WireReader(bytes).whole("access rules", in -> {
             boolean enabled = in.flag("enabled");
-            return new AccessRules(enabled, in.list(in.u16("grants"), AccessCodec::grant));
+            return new AccessRules(enabled, in.list(in.u16("grants"), grant));
         });
     }
 
@@ -230,10 +242,19 @@ public final class AccessCodec {
         return out.toByteArray();
     }
 
-    /** Decodes what {@link #chatRules} wrote. */
+    /** Decodes what {@link #chatRules} wrote for a reply, which may have {@link ChatRules.Mode#UNKNOWN}. */
     public static ChatRules decodeChatRules(byte[] reply) {
-        return new WireReader(reply).whole("chat rules", in -> {
-            ChatRules.Mode mode = ChatRules.Mode.ofCode(in.u8("mode"));
+        return chatRules(reply, code -> ReplyCodes.constant(code, ChatRules.Mode::code, ChatRules.Mode.UNKNOWN));
+    }
+
+    /** Decodes the same bytes in a snapshot, and refuses an unknown mode. */
+    public static ChatRules decodeStoredChatRules(byte[] stored) {
+        return chatRules(stored, ChatRules.Mode::ofCode);
+    }
+
+    private static ChatRules chatRules(byte[] bytes, IntFunction<ChatRules.Mode> modes) {
+        return new WireReader(bytes).whole("chat rules", in -> {
+            ChatRules.Mode mode = modes.apply(in.u8("mode"));
             return new ChatRules(mode, in.list(in.u16("clients"), each -> each.text8("name")));
         });
     }
@@ -300,8 +321,13 @@ public final class AccessCodec {
 
     private static SessionInfo session(WireReader in) {
         SessionId id = sessionId(in);
-        Optional<Identity> owner = in.flag("owned") ? Optional.of(EnvelopeCodec.caller(in)) : Optional.empty();
+        Optional<Identity> owner = in.flag("owned") ? Optional.of(owner(in)) : Optional.empty();
         return new SessionInfo(id, owner, in.count64("idle time"), in.u16("answers"), in.count64("answer bytes"));
+    }
+
+    private static Identity owner(WireReader in) {
+        Identity.Kind kind = ReplyCodes.constant(in.u8("kind of owner"), Identity.Kind::code, Identity.Kind.OTHER);
+        return new Identity(kind, in.text8("owner"), "");
     }
 
     private static WireWriter sessionId(WireWriter out, SessionId id) {
@@ -317,6 +343,10 @@ public final class AccessCodec {
     }
 
     private static AccessGrant grant(WireReader in) {
+        return new AccessGrant(in.text8("name"), new Rights(in.u8("rights")).requireKnown(), in.text8("pattern"));
+    }
+
+    private static AccessGrant grantOfReply(WireReader in) {
         return new AccessGrant(in.text8("name"), new Rights(in.u8("rights")), in.text8("pattern"));
     }
 }

@@ -364,8 +364,7 @@ public final class FrameCodec {
     }
 
     private static Reason reason(WireReader in) {
-        int code = in.u16("reason");
-        return Reason.ofCode(code).orElseThrow(() -> new WireException("reason " + code + " does not exist"));
+        return ReplyCodes.constant(in.u16("reason"), Reason::code, Reason.UNKNOWN);
     }
 
     // ---- shared parts

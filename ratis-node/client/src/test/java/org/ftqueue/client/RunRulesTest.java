@@ -91,4 +91,14 @@ class RunRulesTest {
                 .results()
                 .map(found -> found.group(1).toUpperCase(Locale.ROOT).replace(' ', '_'));
     }
+
+    @Test
+    void nobodyIsBlamedForAnUnknownReason() {
+        var refusal = new Outcome.Rejected(Optional.empty(), Reason.UNKNOWN, "no");
+        for (boolean checkpoint : new boolean[] {false, true}) {
+            RunEvent event = RunEvent.of(refusal, new QueueCommand.Acknowledge(new Lease(1, 1, 1)), checkpoint);
+            assertThat(event.cause()).isEqualTo(RunRules.Cause.WORKER_FAULT);
+            assertThat(event.blame()).isEqualTo(RemoteWork.Blame.NOBODY);
+        }
+    }
 }

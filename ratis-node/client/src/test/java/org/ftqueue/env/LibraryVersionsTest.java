@@ -25,7 +25,8 @@ class LibraryVersionsTest {
     @ValueSource(strings = {"ftqueue-outbox", "ftqueue-spring-boot-starter", "ftqueue-test"})
     void anotherVersionIsRefusedWithBothNames(String library, @TempDir Path classes) throws IOException {
         add(classes, "ftqueue-client", "1.2.0");
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, null)) {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {classes.toUri().toURL()}, null)) {
             assertThatCode(() -> LibraryVersions.requireOne(loader)).doesNotThrowAnyException();
             add(classes, library, "1.2.0");
             assertThatCode(() -> LibraryVersions.requireOne(loader)).doesNotThrowAnyException();

@@ -23,15 +23,15 @@ class StableCodesTest {
                 FENCED=63 WRONG_PASSWORD=64 TOO_MANY_ATTEMPTS=65 MAILBOX_FULL=66 MAILBOX_NOT_EMPTY=67 BAD_PATTERN=68
                 PATTERN_TOO_COMPLEX=69 CHANGE_GOING_ON=80 MEMBERS_DIFFER=81 NOT_JOINING=82 QUORUM_AT_RISK=83
                 ACCESS_DENIED=90 NO_ADMIN=91 NO_SUCH_GRANT=92 NO_SUCH_SCHEDULE=100 SCHEDULE_EXISTS=101
-                NO_SUCH_ITEM=110 ITEM_GONE=111 NO_SUCH_BATCH=112 BATCH_CONFLICT=113 BATCH_CLOSED=114
+                NO_SUCH_ITEM=110 ITEM_GONE=111 NO_SUCH_BATCH=112 BATCH_CONFLICT=113 BATCH_CLOSED=114 UNKNOWN=0
                 """);
         assertCodes(
                 Envelope.Kind.values(),
                 Envelope.Kind::code,
                 "OPEN=1 CLOSE=2 COMMAND=3 READ=4 KEEP_ALIVE=5 FOUND=6 DIGEST=7 RAISE_LEVEL=8 BACKLOG=9 SCHEDULE=10");
         assertCodes(Machine.values(), Machine::code, "QUEUE=1 CHAT=2 ACCESS=3");
-        assertCodes(Right.values(), Right::code, "READ=1 PUSH=2 TAKE=4 MANAGE=8 ADMIN=16");
-        assertCodes(Identity.Kind.values(), Identity.Kind::code, "UNKNOWN=0 CLIENT=1 NODE=2");
+        assertCodes(Right.values(), Right::code, "READ=1 PUSH=2 TAKE=4 MANAGE=8 ADMIN=16 UNKNOWN=224");
+        assertCodes(Identity.Kind.values(), Identity.Kind::code, "UNKNOWN=0 CLIENT=1 NODE=2 OTHER=255");
     }
 
     private static <E extends Enum<E>> void assertCodes(E[] all, ToIntFunction<E> code, String golden) {
@@ -42,6 +42,7 @@ class StableCodesTest {
     @Test
     void everyConstantIsFoundByItsCode() {
         assertThat(Reason.values())
+                .filteredOn(each -> each != Reason.UNKNOWN)
                 .allSatisfy(each -> assertThat(Reason.ofCode(each.code())).contains(each));
         assertThat(Envelope.Kind.values())
                 .allSatisfy(

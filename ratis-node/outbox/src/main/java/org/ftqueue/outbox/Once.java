@@ -54,14 +54,14 @@ public final class Once {
 
     /** Returns the default settings for a database. From now on, repeated jobs look there for pushes that they owe. Does not block. */
     public static Once in(DataSource database) {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         KnownDatabases.add(database);
         return inNamed(database);
     }
 
     /** As {@link #in}, for a DataSource whose targets {@link #addDatabase} has got. For FTQueue's own libraries, not for applications. */
     public static Once inNamed(DataSource database) {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         return new Once(database, new JdbcTransactions(database), null, DEFAULT_KEEP, false);
     }
 
@@ -159,7 +159,7 @@ LibraryVersions.requireOne();
      * @param schemas further schemas with their own {@code ftq_once}, or databases of MySQL; {@code *} stands for any text
      */
     public static void addDatabase(DataSource database, String... schemas) {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         KnownDatabases.name(database, checkedSchemas(schemas), false);
     }
 
@@ -172,7 +172,7 @@ LibraryVersions.requireOne();
      * FTQueue's own libraries, not for applications.
      */
     public static void addForSweep(DataSource database, String... schemas) {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         KnownDatabases.name(database, checkedSchemas(schemas), true);
     }
 
@@ -183,7 +183,7 @@ LibraryVersions.requireOne();
 
     /** Creates {@code ftq_once}, unless it exists. Several instances may do so at once. Blocks. */
     public static void createTable(DataSource database) throws SQLException {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         new OnceDatabase(database).autoCommitted(OnceTable::create);
         KnownDatabases.add(database);
     }

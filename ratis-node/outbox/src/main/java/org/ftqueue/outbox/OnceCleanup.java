@@ -95,7 +95,7 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
             return switch (refusal.reason()) {
                 case ITEM_GONE, NO_SUCH_ITEM, NO_SUCH_QUEUE ->
                     refusal.detail().orElse(null) instanceof RejectionDetail.Moved ? State.MAY_RUN : State.ENDED;
-                case ACCESS_DENIED, NOT_YET, MALFORMED -> {
+                case ACCESS_DENIED, NOT_YET, MALFORMED, UNKNOWN -> {
                     problems.accept("the status of jobs in queue '" + job.queue() + "' is refused: " + refusal.hint());
                     yield State.MAY_RUN;
                 }

@@ -26,7 +26,7 @@ public final class Outbox {
      * stay as they are, and keep working.
      */
     public static void createTables(DataSource database) throws SQLException {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         new Schema(database).create();
         try {
             Once.createTable(database);
@@ -42,7 +42,7 @@ LibraryVersions.requireOne();
      * table, and fails if it cannot lock the table within 3 seconds.
      */
     public static void addReadableColumns(DataSource database) throws SQLException {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         new Schema(database).addColumns();
     }
 
@@ -52,7 +52,7 @@ LibraryVersions.requireOne();
      * @throws SQLException also if the database was copied or renamed, and still has the label of the original
      */
     public static Label checkpointQueue(DataSource database) throws SQLException {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         OutboxTable.Identity identity = new OutboxTable(database).identity();
         if (identity.copied()) {
             throw new SQLException(
@@ -90,7 +90,7 @@ LibraryVersions.requireOne();
      * @throws IllegalArgumentException if the body exceeds 1 MiB, or the item is due in more than 366 days
      */
     public static void push(Connection transaction, Label queue, byte[] body, PushOptions options) throws SQLException {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         long latestMillis = Clock.system().timeOfDayMillis() + PushOptions.MAX_MILLIS;
         if (options.dueAt().filter(due -> due.toEpochMilli() > latestMillis).isPresent()) {
             throw new IllegalArgumentException("an item is due in at most 366 days, not at "
@@ -109,7 +109,7 @@ LibraryVersions.requireOne();
      * @throws IllegalArgumentException if the batch has a parent
      */
     public static void openBatch(Connection transaction, BatchDefinition batch) throws SQLException {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         if (batch.parent().isPresent()) {
             throw new IllegalArgumentException("the parent of batch '" + batch.name()
                     + "' could finish before the outbox has opened it; open it outside the transaction");
@@ -119,7 +119,7 @@ LibraryVersions.requireOne();
 
     /** Closes a batch if the connection's transaction commits, after its members of this and all earlier transactions have arrived. */
     public static void closeBatch(Connection transaction, Label name) throws SQLException {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         insert(transaction, OutboxTable.NO_QUEUE, Optional.of(name), new QueueCommand.CloseBatch(name));
     }
 

@@ -68,7 +68,7 @@ public final class OutboxRelay implements AutoCloseable {
     }
 
     OutboxRelay(DataSource database, FtqClient client, Clock clock) {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         this.table = new OutboxTable(database);
         this.client = client;
         this.clock = clock;

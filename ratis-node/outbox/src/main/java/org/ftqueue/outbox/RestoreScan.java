@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobStates;
@@ -80,6 +81,9 @@ record RestoreScan(OnceDatabase database, JobStates cluster) {
     private boolean isInBackup(Head head) {
         if (!(OwedSweep.statusOf(cluster, head) instanceof Outcome.Rejected refusal)) {
             return true;
+        }
+        if (refusal.reason() == Reason.UNKNOWN) {
+            throw new RejectedException(refusal);
         }
         return refusal.reason() == Reason.ITEM_GONE || refusal.detail().orElse(null) instanceof RejectionDetail.Moved;
     }

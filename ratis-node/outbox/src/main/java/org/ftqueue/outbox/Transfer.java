@@ -35,7 +35,8 @@ final class Transfer {
             Reason.ACCESS_DENIED,
             Reason.NO_SUCH_BATCH,
             Reason.BATCH_CLOSED,
-            Reason.BATCH_CONFLICT);
+            Reason.BATCH_CONFLICT,
+            Reason.UNKNOWN);
 
     /** A member that is refused for one of these keeps its place in its queue. For any other reason, it holds only its batch. */
     private static final Set<Reason> ABOUT_A_QUEUE =

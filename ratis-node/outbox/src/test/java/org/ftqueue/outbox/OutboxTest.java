@@ -46,6 +46,11 @@ class OutboxTest extends OutboxCases {
             relay.flush();
             relay.flush();
             assertThat(relay.denied()).containsExactly("batch 'b'", "jobs");
+            node.refuseForAnUnknownReason();
+            relay.flush();
+            relay.flush();
+            assertThat(relay.refusals().values()).hasSize(2).allMatch(line -> line.endsWith("over its quota"));
+            assertThat(relay.denied()).isEmpty();
             node.refuse(step -> false);
             relay.flush();
             assertThat(relay.denied()).isEmpty();

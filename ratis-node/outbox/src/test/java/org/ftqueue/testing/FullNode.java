@@ -70,6 +70,11 @@ public final class FullNode implements AutoCloseable {
                 Reason.ACCESS_DENIED, "operation 4 of 4: relay needs the right 'push' on queue 'jobs'");
     }
 
+    /** From now on, refuses as a newer node does, with a reason that this version does not know. */
+    public void refuseForAnUnknownReason() {
+        refusal = Outcome.rejected(Reason.UNKNOWN, "the tenant is over its quota");
+    }
+
     /** Sets whether reads are answered as for a client without the right to them. */
     public void denyReads(boolean denied) {
         readsDenied = denied;

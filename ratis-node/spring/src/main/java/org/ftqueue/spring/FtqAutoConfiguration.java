@@ -59,8 +59,8 @@ public final class FtqAutoConfiguration {
 
     @Bean
     static LazyWorkers ftqLazyWorkers(ConfigurableListableBeanFactory beans) {
-// Spring makes this bean before those of the application.
-LibraryVersions.requireOne();
+        // Spring makes this bean before those of the application.
+        LibraryVersions.requireOne();
         return new LazyWorkers(beans);
     }
 

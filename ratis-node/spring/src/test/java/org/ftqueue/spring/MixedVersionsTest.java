@@ -3,8 +3,8 @@ package org.ftqueue.spring;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -37,7 +37,8 @@ class MixedVersionsTest {
         try (URLClassLoader loader = withOlderClient(older)) {
             Class<?> library = loader.loadClass("org.ftqueue." + type);
             Executable entry = Stream.<Executable>concat(
-                            Arrays.stream(library.getDeclaredConstructors()), Arrays.stream(library.getDeclaredMethods()))
+                            Arrays.stream(library.getDeclaredConstructors()),
+                            Arrays.stream(library.getDeclaredMethods()))
                     .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments)
                     .findFirst()
                     .orElseThrow();

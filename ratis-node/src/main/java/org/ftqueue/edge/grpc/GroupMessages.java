@@ -145,6 +145,7 @@ final class GroupMessages {
                         switch (limit) {
                             case MAX_LEASED -> Group.Limit.MAX_LEASED;
                             case RATE -> Group.Limit.RATE;
+                            case UNKNOWN -> Group.Limit.forNumber(0);
                         }));
         GroupOverrides own = group.overrides();
         own.maxLeased().ifPresent(most -> message.getOverridesBuilder().setMaxLeased(most));

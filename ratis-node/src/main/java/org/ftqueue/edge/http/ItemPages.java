@@ -179,7 +179,7 @@ final class ItemPages {
 
     private static ItemState state(String word) {
         return Arrays.stream(ItemState.values())
-                .filter(state -> state.word().equals(word))
+                .filter(state -> state != ItemState.UNKNOWN && state.word().equals(word))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException("a state is ready, leased, delayed, retrying, dead or done"));

@@ -104,7 +104,7 @@ public final class AccessStateMachine {
         }
         Identity who = caller.orElse(Identity.UNKNOWN).withoutKey();
         return switch (who.kind()) {
-            case UNKNOWN -> Permissions.of(who, Rights.NONE);
+            case UNKNOWN, OTHER -> Permissions.of(who, Rights.NONE);
             case NODE -> Permissions.of(who, Rights.ALL);
             case CLIENT -> {
                 Permissions known = permissions.get(who.name());
@@ -392,7 +392,7 @@ public final class AccessStateMachine {
     public void restore(DataInputStream in, Level level) throws IOException {
         AccessRules stored;
         try {
-            stored = AccessCodec.decodeRules(SnapshotFormat.readBytes(in, "access rules", MAX_SNAPSHOT_BYTES));
+            stored = AccessCodec.decodeStoredRules(SnapshotFormat.readBytes(in, "access rules", MAX_SNAPSHOT_BYTES));
         } catch (WireException e) {
             throw new IOException("snapshot is damaged: " + e.getMessage());
         }

@@ -112,7 +112,7 @@ public final class ChatGuard {
     void restore(DataInputStream in) throws IOException {
         try {
             ChatRules stored =
-                    AccessCodec.decodeChatRules(SnapshotFormat.readBytes(in, "chat rules", MAX_SNAPSHOT_BYTES));
+                    AccessCodec.decodeStoredChatRules(SnapshotFormat.readBytes(in, "chat rules", MAX_SNAPSHOT_BYTES));
             mode = stored.mode();
             stored.clients().forEach(this::grant);
         } catch (WireException e) {

@@ -17,6 +17,7 @@ import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
@@ -53,7 +54,7 @@ class GrpcServerTest {
     @Test
     void aRejectionIsAResponseWithItsReason() {
         QueuesBlockingStub client = server.client();
-        for (Reason reason : Reason.values()) {
+        for (Reason reason : EnumSet.complementOf(EnumSet.of(Reason.UNKNOWN))) {
             server.node.answersAll(Outcome.rejected(new Position(7, 3), reason, "so it is"));
             Rejected rejected = client.pop(pop()).getRejected();
             assertThat(rejected.getReason().name()).isEqualTo(reason.name());

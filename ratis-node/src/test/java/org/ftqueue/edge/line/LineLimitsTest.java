@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Reason;
@@ -54,7 +55,7 @@ class LineLimitsTest {
                 .contains("has " + grouped(LineServer.MAX_CONNECTIONS) + " such connections")
                 .contains(LineAnswer.UNKNOWN)
                 .contains(LineAnswer.IDLE);
-        for (Reason reason : Reason.values()) {
+        for (Reason reason : EnumSet.complementOf(EnumSet.of(Reason.UNKNOWN))) {
             assertThat(page.contains(reason.name())).as("%s is named", reason).isNotEqualTo(OTHERS.contains(reason));
         }
     }

@@ -1,10 +1,5 @@
 package org.ftqueue.ordering.sequencer;
 
-import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.api.RejectionDetail;
-import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.Label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -16,8 +11,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.wire.datagram.Datagram;
@@ -29,6 +28,7 @@ import org.ftqueue.wire.datagram.RefusalReason;
 import org.ftqueue.wire.datagram.ReplyAddress;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.ftqueue.wire.datagram.RequestList;
+import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -55,7 +55,7 @@ public final class InMemoryFtq implements AutoCloseable {
 
     /** Starts without queues, at a time after 1970-01-01T00:00Z and before the year 2200. */
     public InMemoryFtq(Instant start) {
-LibraryVersions.requireOne();
+        LibraryVersions.requireOne();
         if (start.toEpochMilli() < 1 || !start.isBefore(Instant.parse("2200-01-01T00:00:00Z"))) {
             throw new IllegalArgumentException(
                     "the clock starts after 1970-01-01T00:00Z and before the year 2200, not at " + start);

@@ -86,7 +86,8 @@ public enum ExitCode {
                     NO_SUCH_BATCH,
                     BATCH_CONFLICT,
                     BATCH_CLOSED,
-                    SCHEDULE_EXISTS -> REJECTED;
+                    SCHEDULE_EXISTS,
+                    UNKNOWN -> REJECTED;
         };
     }
 }

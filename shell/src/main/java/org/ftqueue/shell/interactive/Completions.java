@@ -103,7 +103,8 @@ final class Completions {
         List<ItemState> states = switch (place.command().name()) {
             case "retry" -> List.of(ItemState.DEAD, ItemState.DELAYED);
             case "cancel" -> List.of(ItemState.LEASED, ItemState.READY, ItemState.DELAYED);
-            case "status" -> List.of(ItemState.values());
+            case "status" ->
+                List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD, ItemState.DONE);
             default -> List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD);
         };
         List<Suggestion> ids = items.ids(queue, states);

@@ -9,6 +9,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.wire.DetailCodec;
 import org.ftqueue.wire.OneLine;
+import org.ftqueue.wire.ReplyCodes;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -115,8 +116,7 @@ public final class ReplyList {
     }
 
     private static Reason reason(WireReader in) {
-        int code = in.u16("reason");
-        return Reason.ofCode(code).orElseThrow(() -> new WireException("reason " + code + " does not exist"));
+        return ReplyCodes.constant(in.u16("reason"), Reason::code, Reason.UNKNOWN);
     }
 
     private static long bounded(long value, int max) {

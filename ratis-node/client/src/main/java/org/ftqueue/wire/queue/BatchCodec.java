@@ -7,6 +7,7 @@ import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.ReplyCodes;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -89,7 +90,7 @@ public final class BatchCodec {
 
     private static BatchInfo read(WireReader in) {
         Label name = QueueFields.label(in);
-        BatchInfo.State state = BatchInfo.State.ofCode(in.u8("state"));
+        BatchInfo.State state = ReplyCodes.constant(in.u8("state"), BatchInfo.State::code, BatchInfo.State.UNKNOWN);
         long pending = in.count64("pending");
         long done = in.count64("done");
         long failed = in.count64("failed");

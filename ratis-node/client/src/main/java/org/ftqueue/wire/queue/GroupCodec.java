@@ -11,6 +11,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Rate;
 import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.ReplyCodes;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -34,7 +35,6 @@ public final class GroupCodec {
     private static final OptionRow PAUSED = OptionRow.of(4, Level.SIXTH, "paused", "paused", Kind.SWITCH);
 
     /** In the order of their codes, from 1 on. */
-    private static final List<GroupInfo.Limit> LIMITS = List.of(GroupInfo.Limit.MAX_LEASED, GroupInfo.Limit.RATE);
 
     /** All that an operator has set for one group. */
     public record Settings(GroupOverrides overrides, boolean paused) {}
@@ -97,7 +97,7 @@ public final class GroupCodec {
             QueueFields.optionalLabel(out, group.group());
             out.u64(group.ready()).u64(group.leased()).u64(group.delayed()).u32(group.maxLeased());
             out.u32(group.rate().count()).u32((int) group.rate().periodMillis());
-            out.u8(group.heldBy().map(limit -> LIMITS.indexOf(limit) + 1).orElse(0));
+            out.u8(group.heldBy().map(GroupCodec::code).orElse(0));
             settings(out, new Settings(group.overrides(), group.paused()));
         }
         return out.toByteArray();
@@ -111,6 +111,10 @@ public final class GroupCodec {
         });
     }
 
+    private static int code(GroupInfo.Limit limit) {
+        return limit.ordinal() + 1;
+    }
+
     private static GroupInfo group(WireReader in) {
         Optional<Label> name = QueueFields.optionalLabel(in);
         long ready = in.count64("ready");
@@ -119,9 +123,6 @@ public final class GroupCodec {
         int maxLeased = in.count32("max leased", QueueCommand.MAX_UNREADY);
         Rate rate = Tags.rate(in);
         int heldBy = in.u8("held by");
-        if (heldBy > LIMITS.size()) {
-            throw new WireException("held by is " + heldBy + ", 0 to " + LIMITS.size() + " is allowed");
-        }
         Settings settings = settings(Tags.ofReply(in, PAUSED.tag()));
         return new GroupInfo(
                 name,
@@ -131,7 +132,9 @@ public final class GroupCodec {
                 maxLeased,
                 rate,
                 settings.overrides(),
-                heldBy == 0 ? Optional.empty() : Optional.of(LIMITS.get(heldBy - 1)),
+                heldBy == 0
+                        ? Optional.empty()
+                        : Optional.of(ReplyCodes.constant(heldBy, GroupCodec::code, GroupInfo.Limit.UNKNOWN)),
                 settings.paused());
     }
 

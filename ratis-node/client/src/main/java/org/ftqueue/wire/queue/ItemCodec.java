@@ -20,6 +20,7 @@ import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.ReplyCodes;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -216,7 +217,7 @@ public final class ItemCodec {
     static <T> T item(WireReader in, int lastKnownTag, BiFunction<QueuedItem, Tags, T> result) {
         ItemId id = id(in);
         Label queue = QueueFields.label(in);
-        ItemState state = state(in.u8("state"), ItemState.DONE);
+        ItemState state = stateOfReply(in.u8("state"));
         int deliveries = in.i32("deliveries");
         int length = in.count32("length", Item.MAX_BYTES);
         Tags tags = Tags.ofReply(in, lastKnownTag);
@@ -248,6 +249,10 @@ public final class ItemCodec {
                 tags.get(CANCELLED, "cancelled", field -> field.flag("cancelled"))
                         .orElse(false));
         return result.apply(item, tags);
+    }
+
+    private static ItemState stateOfReply(int code) {
+        return ReplyCodes.constant(code, ItemState::code, ItemState.UNKNOWN);
     }
 
     private static ItemState state(int code, ItemState last) {
@@ -383,7 +388,12 @@ public final class ItemCodec {
     /** Decodes what {@link #states} returned. */
     public static List<Optional<ItemState>> decodeStates(byte[] reply) {
         return new WireReader(reply)
-                .whole("states", in -> in.list(in.u16("id count"), each -> optionalState(each, ItemState.DEAD)));
+                .whole("states", in -> in.list(in.u16("id count"), ItemCodec::optionalStateOfReply));
+    }
+
+    private static Optional<ItemState> optionalStateOfReply(WireReader in) {
+        int code = in.u8("state");
+        return code == NOT_FOUND ? Optional.empty() : Optional.of(stateOfReply(code));
     }
 
     static Optional<ItemState> optionalState(WireReader in, ItemState last) {

@@ -7,6 +7,7 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.ReplyCodes;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -29,10 +30,7 @@ public final class RepairCodec {
     }
 
     static Repair read(WireReader in) {
-        return new Repair(
-                QueueFields.ref(in),
-                constant(in, "action", Repair.Action.values()),
-                in.list(in.u16("job count"), RepairCodec::target));
+        return new Repair(QueueFields.ref(in), action(in), in.list(in.u16("job count"), RepairCodec::target));
     }
 
     private static Repair.Target target(WireReader in) {
@@ -44,7 +42,7 @@ public final class RepairCodec {
     /** Returns the reply with these verdicts. */
     public static byte[] verdicts(List<Repair.Verdict> verdicts) {
         WireWriter out = new WireWriter().u16(verdicts.size());
-        verdicts.forEach(verdict -> out.u8(verdict.ordinal() + 1));
+        verdicts.forEach(verdict -> out.u8(code(verdict)));
         return out.toByteArray();
     }
 
@@ -52,15 +50,23 @@ public final class RepairCodec {
         return new WireReader(reply)
                 .whole(
                         "verdicts",
-                        in -> in.list(in.u16("job count"), each -> constant(each, "verdict", Repair.Verdict.values())));
+                        in -> in.list(
+                                in.u16("job count"),
+                                each -> ReplyCodes.constant(
+                                        each.u8("verdict"), RepairCodec::code, Repair.Verdict.UNKNOWN)));
     }
 
-    private static <E> E constant(WireReader in, String field, E[] constants) {
-        int code = in.u8(field);
-        if (code < 1 || code > constants.length) {
-            throw new WireException(field + " is " + code + ", 1 to " + constants.length + " is allowed");
+    private static int code(Repair.Verdict verdict) {
+        return verdict.ordinal() + 1;
+    }
+
+    private static Repair.Action action(WireReader in) {
+        Repair.Action[] actions = Repair.Action.values();
+        int code = in.u8("action");
+        if (code < 1 || code > actions.length) {
+            throw new WireException("action is " + code + ", 1 to " + actions.length + " is allowed");
         }
-        return constants[code - 1];
+        return actions[code - 1];
     }
 
     /** New bodies count as a push, since they can be far longer than the old ones. */

@@ -43,7 +43,7 @@ final class AccessChat extends ShellCommand {
             return shell.print(Result.one(Field.everywhere("mode", rules.mode().word()), done.position()));
         }
         Mode mode = Arrays.stream(Mode.values())
-                .filter(each -> each.word().equals(word))
+                .filter(each -> each != Mode.UNKNOWN && each.word().equals(word))
                 .findFirst()
                 .orElseThrow(() -> Failure.usage("'" + word + "' is not a mode of chat; there are on, open and off"));
         return AccessCommands.change(shell, new AccessCommand.SetChatMode(mode), Field.notPlain("mode", mode.word()));

@@ -64,6 +64,7 @@ final class BatchColumns {
             case CLOSED -> "the follow-up goes to " + queue + " when no member is pending" + latest;
             case BLOCKED ->
                 "batch '" + batch.name() + "' is blocked, and keeps trying to push its follow-up: " + batch.failure();
+            case UNKNOWN -> "this version of ftq does not know the state of the batch";
             case FINISHED ->
                 (batch.timedOut() ? "the batch timed out; " : "") + "the follow-up is item "
                         + batch.followUp().orElseThrow() + " in " + queue;

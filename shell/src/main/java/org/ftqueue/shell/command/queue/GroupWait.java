@@ -41,6 +41,7 @@ record GroupWait(QueuedItem item, Label group, Operations operations) {
         return info.heldBy().map(limit -> switch (limit) {
             case MAX_LEASED -> "group '" + group + "' has reached its limit of " + info.maxLeased() + " leased";
             case RATE -> "group '" + group + "' has reached its rate of " + info.rate();
+            case UNKNOWN -> "group '" + group + "' has reached a limit that this version of ftq does not know";
         });
     }
 

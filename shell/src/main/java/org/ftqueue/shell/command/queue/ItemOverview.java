@@ -92,7 +92,7 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
 
     private static String timeHeading(ItemState state) {
         return switch (state) {
-            case READY -> "age";
+            case READY, UNKNOWN -> "age";
             case LEASED -> "held";
             case DELAYED -> "due in";
             case DEAD -> "failed";
@@ -102,7 +102,7 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
 
     private static Optional<String> time(QueuedItem item, ItemState state, Instant now) {
         return switch (state) {
-            case READY -> item.pushedAt().map(pushed -> ItemWords.span(pushed, now));
+            case READY, UNKNOWN -> item.pushedAt().map(pushed -> ItemWords.span(pushed, now));
             case LEASED -> item.holder().flatMap(QueuedItem.Holder::since).map(since -> ItemWords.span(since, now));
             case DELAYED -> item.dueAt().map(due -> ItemWords.span(now, due));
             case DONE -> item.doneAt().map(at -> ItemWords.span(at, now) + " ago");

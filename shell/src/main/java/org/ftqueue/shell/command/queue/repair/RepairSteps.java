@@ -121,6 +121,7 @@ public final class RepairSteps {
             case GONE -> "done or not in this queue";
             case FAILED_AGAIN -> "failed again";
             case OTHER_STATE -> "waiting or running";
+            case UNKNOWN -> "left for a reason that this version of ftq does not know";
         };
     }
 }
