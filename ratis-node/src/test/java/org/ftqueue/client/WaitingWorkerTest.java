@@ -1,5 +1,7 @@
 package org.ftqueue.client;
 
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.QueueOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.UnreliableCluster.QUEUE;
 
@@ -50,7 +52,7 @@ class WaitingWorkerTest extends WorkerFixture {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 Optional.of(new Rate(1, HOUR)),
-                OptionalInt.empty()));
+                OptionalInt.empty(), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE));
         push("a", "b");
         WorkLoop loop = work(WorkOptions.of("results", "jobs").withUntilEmpty(), 1, this::note);
         assertNoRequestForAMinute();

@@ -28,7 +28,7 @@ class QueueHistoryTest {
     }
 
     private static QueueOverview overview(long size, int... ids) {
-        QueueOutcomes outcomes = new QueueOutcomes(10 * size, size, 0, 0, 0, 0);
+        QueueOutcomes outcomes = new QueueOutcomes(10 * size, size, 0, 0, 0, 0, 0);
         List<QueueOverview.Ranked> queues = IntStream.of(ids)
                 .mapToObj(id -> new QueueDetails(
                         new QueueSummary(id, Label.of(id), size, 0, 0, 0),
@@ -39,7 +39,7 @@ class QueueHistoryTest {
                         QueueOptions.DEFAULT,
                         TRAFFIC,
                         QueueSettings.DEFAULT,
-                        outcomes))
+                        outcomes, 0, 0, 0))
                 .map(queue -> new QueueOverview.Ranked(queue, RecentOutcomes.NONE, false))
                 .toList();
         return new QueueOverview(

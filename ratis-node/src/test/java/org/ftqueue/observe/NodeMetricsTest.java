@@ -58,7 +58,7 @@ class NodeMetricsTest {
                 traffic.withDiagnosis(Optional.of(new Diagnosis("paused", false, 61_000, "", ""))),
                 QueueSettings.DEFAULT.withPaused(true).withFairness(new Fairness(true, 0, Rate.NONE, 0)),
                 QueueOutcomes.NONE,
-                2);
+                2, 0, 0);
         Others others = new Others(900, 5, 6, 7, 8, 90_000, 9, new RecentOutcomes(1, 2, 3));
         AtomicReference<Optional<QueueOverview>> shown = new AtomicReference<>(Optional.empty());
         try (NodeMetrics metrics = new NodeMetrics(data)) {
@@ -76,7 +76,7 @@ class NodeMetricsTest {
                     20,
                     10,
                     traffic,
-                    new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6), 11, 7, 9, 8),
+                    new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6, 0), 11, 7, 9, 8),
                     Map.of("noWorker", 90_000L))));
             String name = "queue=\"a \\\"b\\\\c\\\"\\nftqueue_live 0 <é>\"";
             assertThat(metrics.text().lines())

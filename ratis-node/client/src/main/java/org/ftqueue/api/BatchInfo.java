@@ -29,22 +29,6 @@ public record BatchInfo(
         String failure,
         String creator) {
 
-    /** A batch without a creator. */
-    public BatchInfo(
-            Label name,
-            State state,
-            long pending,
-            long done,
-            long failed,
-            Label queue,
-            Optional<Label> parent,
-            long leftMillis,
-            boolean timedOut,
-            Optional<ItemId> followUp,
-            String failure) {
-        this(name, state, pending, done, failed, queue, parent, leftMillis, timedOut, followUp, failure, "");
-    }
-
     /** Where a batch stands. It never returns to an earlier state. */
     public enum State {
         /** Members can be added. */

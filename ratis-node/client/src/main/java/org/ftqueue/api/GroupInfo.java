@@ -23,18 +23,6 @@ public record GroupInfo(
         Optional<Limit> heldBy,
         boolean paused) {
 
-    /** A group that is not paused. */
-    public GroupInfo(
-            Optional<Label> group,
-            long ready,
-            long leased,
-            long delayed,
-            int maxLeased,
-            Rate rate,
-            GroupOverrides overrides,
-            Optional<Limit> heldBy) {
-        this(group, ready, leased, delayed, maxLeased, rate, overrides, heldBy, false);
-    }
     /** A limit of a group. A group that has reached both is held by {@link #MAX_LEASED}. The order is that of their codes. */
     public enum Limit {
         /** The limit on leased items. */

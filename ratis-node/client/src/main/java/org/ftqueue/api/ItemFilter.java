@@ -30,14 +30,9 @@ public record ItemFilter(
         }
     }
 
-    /** A filter that passes the items of all groups. */
-    public ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed) {
-        this(state, match, id, failed, Optional.empty());
-    }
-
     /** A filter that passes items with and without a failure. */
     public ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id) {
-        this(state, match, id, false);
+        this(state, match, id, false, Optional.empty());
     }
 
     /** Returns this filter for the items that wait for a retry: the delayed ones that have a failure. */

@@ -67,31 +67,9 @@ public record PushOptions(
         }
     }
 
-    /** Options that a cluster accepts from level 3 on. */
-    public PushOptions(
-            long delayMillis,
-            Optional<Label> key,
-            long keyMillis,
-            Attributes attributes,
-            Optional<Instant> dueAt,
-            long ttlMillis,
-            Optional<Label> group) {
-        this(
-                delayMillis,
-                key,
-                keyMillis,
-                attributes,
-                dueAt,
-                ttlMillis,
-                group,
-                Optional.empty(),
-                false,
-                Optional.empty());
-    }
-
     /** Options that a cluster accepts from level 2 on. */
     public PushOptions(long delayMillis, Optional<Label> key, long keyMillis) {
-        this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0, Optional.empty());
+        this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0, Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
     public PushOptions delayedBy(long millis) {

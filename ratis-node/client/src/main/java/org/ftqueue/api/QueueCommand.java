@@ -305,64 +305,6 @@ public sealed interface QueueCommand {
             keepDoneMillis.ifPresent(QueueSettings::requireKeepDone);
         }
 
-        /** A change that a cluster accepts from level 5 on. */
-        public Configure(
-                QueueRef queue,
-                Optional<QueueOptions> options,
-                Optional<Boolean> dropExpired,
-                OptionalLong maxItems,
-                OptionalLong maxBytes,
-                Optional<Rate> rate,
-                OptionalInt maxLeased,
-                OptionalLong keepDoneMillis,
-                Fairness.Change fairness) {
-            this(
-                    queue,
-                    options,
-                    dropExpired,
-                    maxItems,
-                    maxBytes,
-                    rate,
-                    maxLeased,
-                    keepDoneMillis,
-                    fairness,
-                    QueueOptions.Change.NONE);
-        }
-
-        /** A change that a cluster accepts from level 4 on. */
-        public Configure(
-                QueueRef queue,
-                Optional<QueueOptions> options,
-                Optional<Boolean> dropExpired,
-                OptionalLong maxItems,
-                OptionalLong maxBytes,
-                Optional<Rate> rate,
-                OptionalInt maxLeased,
-                OptionalLong keepDoneMillis) {
-            this(
-                    queue,
-                    options,
-                    dropExpired,
-                    maxItems,
-                    maxBytes,
-                    rate,
-                    maxLeased,
-                    keepDoneMillis,
-                    Fairness.Change.NONE);
-        }
-
-        /** A change that a cluster accepts from level 3 on. */
-        public Configure(
-                QueueRef queue,
-                Optional<QueueOptions> options,
-                Optional<Boolean> dropExpired,
-                OptionalLong maxItems,
-                OptionalLong maxBytes,
-                Optional<Rate> rate,
-                OptionalInt maxLeased) {
-            this(queue, options, dropExpired, maxItems, maxBytes, rate, maxLeased, OptionalLong.empty());
-        }
-
         /** A change that leaves the limits on the pace as they are. */
         public Configure(
                 QueueRef queue,
@@ -370,7 +312,7 @@ public sealed interface QueueCommand {
                 Optional<Boolean> dropExpired,
                 OptionalLong maxItems,
                 OptionalLong maxBytes) {
-            this(queue, options, dropExpired, maxItems, maxBytes, Optional.empty(), OptionalInt.empty());
+            this(queue, options, dropExpired, maxItems, maxBytes, Optional.empty(), OptionalInt.empty(), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE);
         }
 
         /** Returns a change of both limits on the pace, and of nothing else. */
@@ -382,7 +324,7 @@ public sealed interface QueueCommand {
                     OptionalLong.empty(),
                     OptionalLong.empty(),
                     Optional.of(rate),
-                    OptionalInt.of(maxLeased));
+                    OptionalInt.of(maxLeased), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE);
         }
 
         /** Returns a change of how long acknowledged items are kept, and of nothing else. 0 deletes those that are kept. */
@@ -395,7 +337,7 @@ public sealed interface QueueCommand {
                     OptionalLong.empty(),
                     Optional.empty(),
                     OptionalInt.empty(),
-                    OptionalLong.of(millis));
+                    OptionalLong.of(millis), Fairness.Change.NONE, QueueOptions.Change.NONE);
         }
 
         /** Returns this change together with one of the settings for groups, which needs level 5. */

@@ -36,48 +36,6 @@ public record QueueDetails(
         long groups,
         long unconverted,
         long orphaned) {
-    /** A queue that is not in the middle of becoming fair, and has no orphaned dead letters. */
-    public QueueDetails(
-            QueueSummary summary,
-            long leased,
-            long delayed,
-            long dead,
-            long oldestReadyMillis,
-            QueueOptions options,
-            QueueTraffic traffic,
-            QueueSettings settings,
-            QueueOutcomes outcomes,
-            long groups) {
-        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, settings, outcomes, groups, 0, 0);
-    }
-
-    /** A queue that is not fair. */
-    public QueueDetails(
-            QueueSummary summary,
-            long leased,
-            long delayed,
-            long dead,
-            long oldestReadyMillis,
-            QueueOptions options,
-            QueueTraffic traffic,
-            QueueSettings settings,
-            QueueOutcomes outcomes) {
-        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, settings, outcomes, 0);
-    }
-
-    /** A queue without outcomes, as below level 4. */
-    public QueueDetails(
-            QueueSummary summary,
-            long leased,
-            long delayed,
-            long dead,
-            long oldestReadyMillis,
-            QueueOptions options,
-            QueueTraffic traffic,
-            QueueSettings settings) {
-        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, settings, QueueOutcomes.NONE);
-    }
-
     /** A queue with the default settings. */
     public QueueDetails(
             QueueSummary summary,
@@ -87,7 +45,7 @@ public record QueueDetails(
             long oldestReadyMillis,
             QueueOptions options,
             QueueTraffic traffic) {
-        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, QueueSettings.DEFAULT);
+        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, QueueSettings.DEFAULT, QueueOutcomes.NONE, 0, 0, 0);
     }
 
     /** Whether it was made for items that other queues gave up: they wait for a person, and their age is no fault. */

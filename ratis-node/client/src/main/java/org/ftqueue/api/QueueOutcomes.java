@@ -12,10 +12,6 @@ package org.ftqueue.api;
 public record QueueOutcomes(
         long acknowledged, long failed, long deadLettered, long dropped, long done, long doneEvicted, long cancelled) {
     /** Of a new queue, and of every queue below level 4. */
-    public static final QueueOutcomes NONE = new QueueOutcomes(0, 0, 0, 0, 0, 0);
+    public static final QueueOutcomes NONE = new QueueOutcomes(0, 0, 0, 0, 0, 0, 0);
 
-    /** Those of a queue in which no item was cancelled. */
-    public QueueOutcomes(long acknowledged, long failed, long deadLettered, long dropped, long done, long doneEvicted) {
-        this(acknowledged, failed, deadLettered, dropped, done, doneEvicted, 0);
-    }
 }

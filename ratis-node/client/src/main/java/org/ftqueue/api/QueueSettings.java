@@ -36,21 +36,9 @@ public record QueueSettings(
         Objects.requireNonNull(fairness, "fairness");
     }
 
-    /** Settings of a queue that is not fair. */
-    public QueueSettings(
-            boolean paused,
-            boolean dropExpired,
-            long maxItems,
-            long maxBytes,
-            Rate rate,
-            int maxLeased,
-            long keepDoneMillis) {
-        this(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, Fairness.NONE);
-    }
-
     /** Settings that keep no acknowledged items. */
     public QueueSettings(boolean paused, boolean dropExpired, long maxItems, long maxBytes, Rate rate, int maxLeased) {
-        this(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, 0);
+        this(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, 0, Fairness.NONE);
     }
 
     static void requireKeepDone(long millis) {

@@ -22,14 +22,9 @@ public record QueueTraffic(
     /** Nobody has looked. */
     public static final QueueTraffic UNKNOWN = new QueueTraffic(0, OptionalDouble.empty(), OptionalDouble.empty());
 
-    /** Traffic without a diagnosis. */
-    public QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond, RecentJobs jobs) {
-        this(waiting, pushesPerSecond, popsPerSecond, jobs, Optional.empty());
-    }
-
     /** Traffic without recent jobs. */
     public QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond) {
-        this(waiting, pushesPerSecond, popsPerSecond, RecentJobs.NONE);
+        this(waiting, pushesPerSecond, popsPerSecond, RecentJobs.NONE, Optional.empty());
     }
 
     /** Returns it with these recent jobs. */

@@ -32,29 +32,6 @@ public record ScheduleInfo(
         next = List.copyOf(next);
     }
 
-    /** A schedule that is not paused. */
-    public ScheduleInfo(
-            ScheduleDefinition definition,
-            String creator,
-            long pushes,
-            long failures,
-            List<Instant> next,
-            Optional<Run> last,
-            boolean fromFile) {
-        this(definition, creator, pushes, failures, next, last, fromFile, false);
-    }
-
-    /** A schedule that no file has declared. */
-    public ScheduleInfo(
-            ScheduleDefinition definition,
-            String creator,
-            long pushes,
-            long failures,
-            List<Instant> next,
-            Optional<Run> last) {
-        this(definition, creator, pushes, failures, next, last, false);
-    }
-
     /**
      * The result of one due time.
      *

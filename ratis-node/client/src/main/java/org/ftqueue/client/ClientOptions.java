@@ -46,24 +46,13 @@ public record ClientOptions(
         }
     }
 
-    /** For a client that goes to every node that it hears of. */
-    public ClientOptions(
-            List<NodeAddress> nodes,
-            Duration deadline,
-            Duration attemptTimeout,
-            int maxOutstanding,
-            boolean followLeader,
-            String name) {
-        this(nodes, deadline, attemptTimeout, maxOutstanding, followLeader, name, false);
-    }
-
     /** Whether the addresses are those of a sequencer group. */
     public boolean overUdp() {
         return nodes.get(0).protocol() == NodeAddress.Protocol.UDP;
     }
 
     public static ClientOptions of(List<NodeAddress> nodes) {
-        return new ClientOptions(nodes, Duration.ofSeconds(30), Duration.ofSeconds(2), MAX_OUTSTANDING, true, "ftq");
+        return new ClientOptions(nodes, Duration.ofSeconds(30), Duration.ofSeconds(2), MAX_OUTSTANDING, true, "ftq", false);
     }
 
     /**

@@ -53,13 +53,8 @@ public record NodeAddress(
         }
     }
 
-    /** An address that is connected to directly. */
-    public NodeAddress(Protocol protocol, String host, int port, Optional<Tls> tls, Optional<UUID> clusterId) {
-        this(protocol, host, port, tls, clusterId, Optional.empty());
-    }
-
     public NodeAddress(Protocol protocol, String host, int port) {
-        this(protocol, host, port, Optional.empty(), Optional.empty());
+        this(protocol, host, port, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** A node's binary port. */

@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import org.ftqueue.api.Fairness;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -97,7 +98,7 @@ public final class SettingsChange {
      */
     public CompletableFuture<Void> apply() {
         return client.configure(new QueueCommand.Configure(
-                        queue, Optional.empty(), dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis)
+                        queue, Optional.empty(), dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, Fairness.Change.NONE, QueueOptions.Change.NONE)
                 .withOptions(options));
     }
 }

@@ -80,34 +80,6 @@ public record WorkOptions(
         }
     }
 
-    /** For a worker whose results have only the groups that its handler gives them. */
-    public WorkOptions(
-            List<QueueRef> queues,
-            int parallel,
-            Duration lease,
-            Duration limit,
-            Duration firstDelay,
-            Duration longestDelay,
-            long count,
-            boolean untilEmpty,
-            boolean fair,
-            String name) {
-        this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, false);
-    }
-
-    /** For a worker that serves its queues by priority, and is named after its host and process. */
-    public WorkOptions(
-            List<QueueRef> queues,
-            int parallel,
-            Duration lease,
-            Duration limit,
-            Duration firstDelay,
-            Duration longestDelay,
-            long count,
-            boolean untilEmpty) {
-        this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, false, ProcessName.get());
-    }
-
     /** One item at a time, until the worker is closed. */
     public static WorkOptions of(List<QueueRef> queues) {
         return new WorkOptions(
@@ -118,7 +90,7 @@ public record WorkOptions(
                 DEFAULT_FIRST_DELAY,
                 DEFAULT_LONGEST_DELAY,
                 Long.MAX_VALUE,
-                false);
+                false, false, ProcessName.get(), false);
     }
 
     /** The same, of the queues with these labels. */

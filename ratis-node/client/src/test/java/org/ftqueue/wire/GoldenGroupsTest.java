@@ -76,8 +76,8 @@ class GoldenGroupsTest {
     @Test
     void groups() {
         GroupInfo held =
-                new GroupInfo(Optional.of(ACME), 7, 2, 1, 2, RATE, TWO, Optional.of(GroupInfo.Limit.MAX_LEASED));
-        GroupInfo free = new GroupInfo(Optional.empty(), 3, 0, 0, 5, RATE, GroupOverrides.NONE, Optional.empty());
+                new GroupInfo(Optional.of(ACME), 7, 2, 1, 2, RATE, TWO, Optional.of(GroupInfo.Limit.MAX_LEASED), false);
+        GroupInfo free = new GroupInfo(Optional.empty(), 3, 0, 0, 5, RATE, GroupOverrides.NONE, Optional.empty(), false);
         Golden.assertGolden(
                 "reply-groups",
                 new GroupInfo.Page(List.of(held, free), true),

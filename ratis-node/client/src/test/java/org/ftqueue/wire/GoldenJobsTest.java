@@ -107,11 +107,11 @@ class GoldenJobsTest {
     void batches() {
         Golden.assertGolden(
                 "reply-batch",
-                new BatchInfo(NAME, BatchInfo.State.FINISHED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.of(ID), ""),
+                new BatchInfo(NAME, BatchInfo.State.FINISHED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.of(ID), "", ""),
                 BatchCodec::info,
                 BatchCodec::decodeInfo);
         BatchInfo blocked =
-                new BatchInfo(NAME, BatchInfo.State.BLOCKED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.empty(), "full");
+                new BatchInfo(NAME, BatchInfo.State.BLOCKED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.empty(), "full", "");
         Golden.assertGolden(
                 "reply-batches", new BatchInfo.Page(List.of(blocked), true), BatchCodec::page, BatchCodec::decodePage);
     }
@@ -131,7 +131,7 @@ class GoldenJobsTest {
     void outcomes() {
         byte[] golden = Golden.bytes("reply-description-outcomes");
         QueueDetails queue = QueueReplies.decodeDescription(golden);
-        assertThat(queue.outcomes()).isEqualTo(new QueueOutcomes(1, 2, 3, 4, 5, 6));
+        assertThat(queue.outcomes()).isEqualTo(new QueueOutcomes(1, 2, 3, 4, 5, 6, 0));
         assertThat(queue.settings().keepDoneMillis()).isEqualTo(60_000);
         assertThat(QueueReplies.description(queue)).isEqualTo(golden);
     }

@@ -1,5 +1,6 @@
 package org.ftqueue.observe.failure;
 
+import org.ftqueue.api.Checkpoints;
 import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +39,7 @@ class FailureTallyTest {
                 empty(),
                 Attributes.NONE,
                 body.length,
-                body);
+                body, Optional.empty(), Optional.empty(), Optional.empty(), Checkpoints.NONE, false);
     }
 
     @Test

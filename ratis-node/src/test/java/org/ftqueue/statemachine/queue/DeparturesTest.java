@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.Fairness;
+import org.ftqueue.api.QueueOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
 
@@ -119,7 +121,7 @@ class DeparturesTest {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 Optional.empty(),
-                OptionalInt.empty()));
+                OptionalInt.empty(), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE));
         queue.apply(new SqsCommands.SqsSetQueue(
                 Label.of("jobs"),
                 "",

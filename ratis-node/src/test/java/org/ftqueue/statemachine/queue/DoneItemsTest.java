@@ -132,7 +132,7 @@ class DoneItemsTest extends JobScenario {
             assertThat(item.failure().orElseThrow().reason()).isEqualTo("why");
             assertThat(item.attributes().values().get("a")).hasSize(16_000);
             assertThat(items(JOBS, DONE)).map(QueuedItem::id).containsExactly(id);
-            assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(1, 1, 0, 0, 1, 0));
+            assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(1, 1, 0, 0, 1, 0, 0));
             toDisk();
         }
         after(HOUR_MILLIS + 1_000);
@@ -191,7 +191,7 @@ class DoneItemsTest extends JobScenario {
         Backlog.History history = queue.machine.backlog().view().history(null);
         queue.order(history.shrinkDisk(history.diskBytes() / 2 + 1));
         assertThat(items(JOBS, DONE)).map(QueuedItem::id).isEqualTo(ids.subList(50, 100));
-        assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(100, 0, 0, 0, 50, 50));
+        assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(100, 0, 0, 0, 50, 50, 0));
     }
 
     @Test

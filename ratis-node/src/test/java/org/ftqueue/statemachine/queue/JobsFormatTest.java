@@ -66,7 +66,7 @@ class JobsFormatTest extends JobScenario {
         assertThat(status(done).result()).contains(Item.of("result"));
         assertThat(push("again", UNIQUE)).isEqualTo(unique);
         assertThat(show()).returns(2L, BatchInfo::pending).returns(1L, BatchInfo::failed);
-        assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(1, 1, 1, 0, 1, 0));
+        assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(1, 1, 1, 0, 1, 0, 0));
         // The origin of the older dead letter is not counted, so it shows in both queues.
         assertThat(details(JOBS).dead()).isEqualTo(2);
         assertThat(details(QueueRef.of(THEN)).dead()).isOne();

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.Fairness;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -383,7 +384,7 @@ public final class RandomCommands {
                 limit(20),
                 limit(200),
                 sometimes(oneOf(RATES)),
-                random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)));
+                random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE);
     }
 
     private QueueCommand scheduling() {

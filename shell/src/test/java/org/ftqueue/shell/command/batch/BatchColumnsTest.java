@@ -31,7 +31,7 @@ class BatchColumnsTest {
                 1,
                 false,
                 Optional.empty(),
-                "");
+                "", "");
         assertThat(BatchColumns.bar(batch)).isEqualTo(bar);
     }
 }

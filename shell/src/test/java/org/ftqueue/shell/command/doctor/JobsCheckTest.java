@@ -23,7 +23,7 @@ class JobsCheckTest {
     private static List<Finding> examine(int count, BatchInfo.State state) {
         Label name = Label.of("payroll\033[2J\n");
         BatchInfo batch = new BatchInfo(
-                name, state, 0, 1, 0, name, Optional.empty(), 0, false, Optional.empty(), "queue 'payroll' is full");
+                name, state, 0, 1, 0, name, Optional.empty(), 0, false, Optional.empty(), "queue 'payroll' is full", "");
         return new JobsCheck(
                         () -> new JobsCheck.Jobs(List.of(), Collections.nCopies(count, batch), List.of(), List.of()))
                 .examine();
@@ -76,7 +76,7 @@ class JobsCheckTest {
     @Test
     void aSupportDumpDoesNotNameAFullGroup() {
         GroupInfo group = new GroupInfo(
-                Optional.of(Label.of("acme")), 9, 0, 0, 0, Rate.NONE, GroupOverrides.NONE, Optional.empty());
+                Optional.of(Label.of("acme")), 9, 0, 0, 0, Rate.NONE, GroupOverrides.NONE, Optional.empty(), false);
         var jobs = new JobsCheck.Jobs(
                 List.of(), List.of(), List.of(), List.of(new FullGroup(Label.of("payroll"), group, 10)));
 

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
+import org.ftqueue.api.Checkpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -44,7 +45,7 @@ class ItemOutputTest {
                 body,
                 Optional.of(Label.of(text.substring(0, Math.min(text.length(), 40)) + ".")),
                 Optional.of(NOW).filter(at -> state == ItemState.DONE),
-                Optional.of(body).filter(result -> state == ItemState.DONE));
+                Optional.of(body).filter(result -> state == ItemState.DONE), Checkpoints.NONE, false);
     }
 
     private static QueuedItem item(ItemState state, String text) {
