@@ -17,6 +17,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.ItemOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.ftqueue.wire.queue.SqsOps;
@@ -94,7 +95,7 @@ final class AuditedCommands {
             return "";
         }
         String entry = "; log entry " + applied.position().index();
-        if (QueueOps.PURGE.begins(request.command()) || QueueOps.DESTROY.begins(request.command())) {
+        if (ManagementOps.PURGE.begins(request.command()) || ManagementOps.DESTROY.begins(request.command())) {
             return "; items deleted: " + QueueReplies.decodeNumber(applied.reply()) + entry;
         }
         // Its reply has no count.

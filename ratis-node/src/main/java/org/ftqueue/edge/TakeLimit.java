@@ -5,6 +5,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ final class TakeLimit {
     /** Returns null if the bytes are another command, or malformed. */
     private static @Nullable Take take(byte[] command) {
         try {
-            return QueueOps.TAKE.begins(command) ? (Take) QueueOps.decodeCommand(command) : null;
+            return DeliveryOps.TAKE.begins(command) ? (Take) QueueOps.decodeCommand(command) : null;
         } catch (WireException malformed) {
             return null;
         }

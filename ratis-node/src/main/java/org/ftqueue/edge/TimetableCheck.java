@@ -10,6 +10,7 @@ import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.schedule.DueTimes;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ScheduleOps;
 
 /** Rejects a schedule whose cron expression or zone is wrong. Replicas cannot do that: two JDKs may know different zones. */
 public final class TimetableCheck {
@@ -45,7 +46,7 @@ public final class TimetableCheck {
     private static Optional<AddSchedule> addOf(Envelope envelope) {
         if (envelope.kind() != Envelope.Kind.COMMAND
                 || envelope.machine() != Machine.QUEUE
-                || !QueueOps.ADD_SCHEDULE.begins(envelope.command())) {
+                || !ScheduleOps.ADD_SCHEDULE.begins(envelope.command())) {
             return Optional.empty();
         }
         try {

@@ -17,7 +17,9 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.TransactionOps;
 
 /**
  * Notes what one connection reveals about its workers: their takes, which have their names and queues, and their waits. Workers send
@@ -135,7 +137,7 @@ public final class WorkerConnection {
         }
         byte[] bytes = request.command();
         // A busy Java worker takes its next job in the last step of the transaction that acknowledges a job.
-        int start = QueueOps.TRANSACTION.begins(bytes) ? startOfLastStep(bytes) : 0;
+        int start = TransactionOps.TRANSACTION.begins(bytes) ? startOfLastStep(bytes) : 0;
         if (start >= bytes.length || !isOfWorker(bytes[start])) {
             return;
         }
@@ -156,9 +158,9 @@ public final class WorkerConnection {
     }
 
     private static boolean isOfWorker(int opcode) {
-        return opcode == QueueOps.TAKE_ITEMS.opcode()
-                || opcode == QueueOps.TAKE.opcode()
-                || opcode == QueueOps.EXTEND.opcode();
+        return opcode == DeliveryOps.TAKE_ITEMS.opcode()
+                || opcode == DeliveryOps.TAKE.opcode()
+                || opcode == DeliveryOps.EXTEND.opcode();
     }
 
     /** Returns the offset of the last step's opcode, without decoding the pushes before it; the length if it is malformed. */

@@ -50,6 +50,7 @@ import org.ftqueue.wire.SessionCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.level.CommandLevels;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.TransactionOps;
 
 /**
  * The whole replicated state: cluster id, level, replicated time, session table, machines. Decodes, executes each request
@@ -334,7 +335,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                 // A leader of the second release orders every request for access control; the answer is its replicas'.
                 return null;
             }
-            if (request.machine() == Machine.QUEUE && QueueOps.TRANSACTION.begins(request.command())) {
+            if (request.machine() == Machine.QUEUE && TransactionOps.TRANSACTION.begins(request.command())) {
                 // It also orders every transaction, whatever its steps are; the machine calls later ones malformed.
                 return null;
             }

@@ -38,6 +38,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.ResultWait;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -391,7 +392,7 @@ class DiagnosisTest {
         Diagnosis diagnosis(String reader, QueueRef queue) {
             Envelope read = Envelope.read(Machine.QUEUE, QueueOps.encode(new Query.Describe(queue)));
             Outcome answer = cluster.order(read.by(Optional.of(Identity.client(reader))));
-            QueueDetails details = QueueOps.DESCRIBE.decodeReply(((Outcome.Applied) answer).reply());
+            QueueDetails details = ManagementOps.DESCRIBE.decodeReply(((Outcome.Applied) answer).reply());
             return details.traffic().diagnosis().orElseThrow();
         }
 

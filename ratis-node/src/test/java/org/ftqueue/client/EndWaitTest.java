@@ -33,6 +33,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.WaitState;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,7 +67,7 @@ class EndWaitTest extends WorkerFixture {
 
     private Lease take() {
         Outcome taken = order(new QueueCommand.Take(List.of(QUEUE), 1, HOUR));
-        return QueueOps.TAKE
+        return DeliveryOps.TAKE
                 .decodeReply(((Outcome.Applied) taken).reply())
                 .get(0)
                 .lease();

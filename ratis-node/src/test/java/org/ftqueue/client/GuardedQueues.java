@@ -21,6 +21,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** A cluster with access control as its operator sees it. Workers are the user {@code bob}. A command that is refused fails the test. */
@@ -64,7 +65,7 @@ final class GuardedQueues extends WorkerFixture {
     /** Returns the number of ready items. */
     long size(String label) {
         Envelope read = Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Size(queue(label))));
-        return QueueOps.SIZE.decodeReply(((Outcome.Applied) cluster.order(read.by(ADMIN))).reply());
+        return ManagementOps.SIZE.decodeReply(((Outcome.Applied) cluster.order(read.by(ADMIN))).reply());
     }
 
     void limit(String label, long items) {

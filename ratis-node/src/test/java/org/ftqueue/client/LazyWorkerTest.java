@@ -20,6 +20,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +69,7 @@ class LazyWorkerTest extends WorkerFixture {
 
     private Lease take() {
         Outcome taken = order(new QueueCommand.Take(List.of(QUEUE), 1, SECOND));
-        return QueueOps.TAKE
+        return DeliveryOps.TAKE
                 .decodeReply(((Outcome.Applied) taken).reply())
                 .get(0)
                 .lease();

@@ -1,7 +1,5 @@
 package org.ftqueue.client;
 
-import org.ftqueue.api.Fairness;
-import org.ftqueue.api.QueueOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.UnreliableCluster.QUEUE;
 
@@ -10,7 +8,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
@@ -52,7 +52,10 @@ class WaitingWorkerTest extends WorkerFixture {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 Optional.of(new Rate(1, HOUR)),
-                OptionalInt.empty(), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE));
+                OptionalInt.empty(),
+                OptionalLong.empty(),
+                Fairness.Change.NONE,
+                QueueOptions.Change.NONE));
         push("a", "b");
         WorkLoop loop = work(WorkOptions.of("results", "jobs").withUntilEmpty(), 1, this::note);
         assertNoRequestForAMinute();

@@ -28,6 +28,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.statemachine.Rig;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -98,7 +99,7 @@ abstract class WorkerFixture {
         var query = new QueueCommand.Query.Items(QUEUE, ItemFilter.ALL, Optional.empty(), 100, 100);
         Outcome page = cluster.order(
                 Envelope.read(Machine.QUEUE, QueueOps.encode(query)).by(ADMIN));
-        return QueueOps.ITEMS.decodeReply(((Outcome.Applied) page).reply()).items();
+        return ItemOps.ITEMS.decodeReply(((Outcome.Applied) page).reply()).items();
     }
 
     WorkLoop work(WorkOptions options, long handlerMillis, WorkHandler handler) {

@@ -17,6 +17,7 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.Golden;
 import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.TransactionOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +39,7 @@ class LaterOptionsTest {
     @Test
     void aStepThatNoTransactionTakesIsRejectedInTheReleasedWords() {
         byte[] transaction = new WireWriter()
-                .u8(QueueOps.TRANSACTION.opcode())
+                .u8(TransactionOps.TRANSACTION.opcode())
                 .u16(1)
                 .bytes32(QueueOps.encode(new QueueCommand.Purge(QueueRef.of(1))))
                 .toByteArray();

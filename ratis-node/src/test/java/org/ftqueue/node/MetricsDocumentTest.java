@@ -30,7 +30,7 @@ import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.harness.Waits;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,7 +99,8 @@ class MetricsDocumentTest {
             TakenItem job = worker.takeItems(List.of(queue), 1, Duration.ofHours(1), Duration.ZERO, "w")
                     .join()
                     .get(0);
-            worker.call(QueueOps.ACK, new QueueCommand.Acknowledge(job.lease())).join();
+            worker.call(DeliveryOps.ACK, new QueueCommand.Acknowledge(job.lease()))
+                    .join();
         }
         StringBuilder pages = new StringBuilder();
         for (NodeConfig node : cluster.config().nodes()) {

@@ -39,7 +39,10 @@ class QueueHistoryTest {
                         QueueOptions.DEFAULT,
                         TRAFFIC,
                         QueueSettings.DEFAULT,
-                        outcomes, 0, 0, 0))
+                        outcomes,
+                        0,
+                        0,
+                        0))
                 .map(queue -> new QueueOverview.Ranked(queue, RecentOutcomes.NONE, false))
                 .toList();
         return new QueueOverview(

@@ -58,7 +58,9 @@ class NodeMetricsTest {
                 traffic.withDiagnosis(Optional.of(new Diagnosis("paused", false, 61_000, "", ""))),
                 QueueSettings.DEFAULT.withPaused(true).withFairness(new Fairness(true, 0, Rate.NONE, 0)),
                 QueueOutcomes.NONE,
-                2, 0, 0);
+                2,
+                0,
+                0);
         Others others = new Others(900, 5, 6, 7, 8, 90_000, 9, new RecentOutcomes(1, 2, 3));
         AtomicReference<Optional<QueueOverview>> shown = new AtomicReference<>(Optional.empty());
         try (NodeMetrics metrics = new NodeMetrics(data)) {

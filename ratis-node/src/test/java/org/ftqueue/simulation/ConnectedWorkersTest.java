@@ -29,6 +29,7 @@ import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.ConnectedWorker;
 import org.ftqueue.wire.WorkerList;
 import org.ftqueue.wire.WorkerListCodec;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +61,7 @@ class ConnectedWorkersTest {
 
     private Lease lease(String name) {
         script.call(push("a"));
-        return QueueOps.TAKE_ITEMS
+        return DeliveryOps.TAKE_ITEMS
                 .decodeReply(script.call(take(name, JOBS)).reply())
                 .get(0)
                 .lease();

@@ -24,7 +24,9 @@ import org.ftqueue.api.TakenItem;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.statemachine.Rig;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,7 +176,7 @@ class EvictionsTest {
         void finish(QueueRef queue, int jobs, int resultBytes) {
             for (int left = jobs; left > 0; left--) {
                 apply(new QueueCommand.Push(queue, List.of(new byte[100])));
-                TakenItem taken = QueueOps.TAKE_ITEMS
+                TakenItem taken = DeliveryOps.TAKE_ITEMS
                         .decodeReply(apply(
                                 new QueueCommand.TakeItems(new QueueCommand.Take(List.of(queue), 1, 60_000), "worker")))
                         .get(0);
@@ -215,7 +217,7 @@ class EvictionsTest {
         }
 
         QueueOutcomes outcomes(QueueRef queue) {
-            return QueueOps.DESCRIBE
+            return ManagementOps.DESCRIBE
                     .decodeReply(((Outcome.Applied) read(new Query.Describe(queue))).reply())
                     .outcomes();
         }

@@ -19,7 +19,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.ordering.space.Reserve.Resource;
 import org.ftqueue.statemachine.Rig;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 
 /** A simulated cluster whose heap or disk one queue has filled. */
 final class FullCluster {
@@ -82,7 +82,7 @@ final class FullCluster {
     List<TakenItem> take(QueueRef... queues) {
         QueueCommand.Take take = new QueueCommand.Take(List.of(queues), BATCH, HOLD_MILLIS);
         return client.call(new QueueCommand.TakeItems(take, "worker")) instanceof Outcome.Applied taken
-                ? QueueOps.TAKE_ITEMS.decodeReply(taken.reply())
+                ? DeliveryOps.TAKE_ITEMS.decodeReply(taken.reply())
                 : List.of();
     }
 

@@ -31,6 +31,8 @@ import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,7 +138,7 @@ class IdempotencyKeyTest {
     private void settleAll(QueueRef queue, Function<Lease, QueueCommand> settlement) {
         QueueCommand take = new QueueCommand.TakeItems(new QueueCommand.Take(List.of(queue), 20, 60_000), "worker");
         while (script.await(script.send(take)) instanceof Outcome.Applied applied) {
-            List<TakenItem> taken = QueueOps.TAKE_ITEMS.decodeReply(applied.reply());
+            List<TakenItem> taken = DeliveryOps.TAKE_ITEMS.decodeReply(applied.reply());
             taken.forEach(each -> check(each.item()));
             script.call(new QueueCommand.Transaction(
                     taken.stream().map(TakenItem::lease).map(settlement).toList()));
@@ -160,7 +162,7 @@ class IdempotencyKeyTest {
         do {
             byte[] query =
                     QueueOps.encode(new QueueCommand.Query.Items(queue, filter, from, QueueCommand.Query.MAX_PAGE, 0));
-            ItemPage page = QueueOps.ITEMS.decodeReply(Script.applied(script.ask(Envelope.read(Machine.QUEUE, query)))
+            ItemPage page = ItemOps.ITEMS.decodeReply(Script.applied(script.ask(Envelope.read(Machine.QUEUE, query)))
                     .reply());
             page.items().forEach(this::check);
             count += page.items().size();

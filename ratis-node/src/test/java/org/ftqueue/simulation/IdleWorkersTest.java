@@ -26,6 +26,8 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.edge.binary.ItemAwaits;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +76,7 @@ class IdleWorkersTest {
         void collect() {
             Outcome outcome = held instanceof Outcome.Applied ? held : script.ask(take());
             if (outcome instanceof Outcome.Applied applied) {
-                QueueOps.TAKE_ITEMS
+                DeliveryOps.TAKE_ITEMS
                         .decodeReply(applied.reply())
                         .forEach(job -> jobs.add(Item.text(job.item().body())));
             }
@@ -149,7 +151,10 @@ class IdleWorkersTest {
     private int waiting() {
         Outcome details =
                 script.ask(Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Details(JOBS))));
-        return QueueOps.DETAILS.decodeReply(applied(details).reply()).traffic().waiting();
+        return ManagementOps.DETAILS
+                .decodeReply(applied(details).reply())
+                .traffic()
+                .waiting();
     }
 
     @Test

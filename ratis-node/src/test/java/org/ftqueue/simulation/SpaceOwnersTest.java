@@ -23,7 +23,7 @@ import org.ftqueue.api.Timetable;
 import org.ftqueue.ordering.space.Reserve.Resource;
 import org.ftqueue.simulation.Conditions.Handling;
 import org.ftqueue.statemachine.Rig;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,7 +153,7 @@ class SpaceOwnersTest {
         for (long left = jobs; left > 0; left--) {
             Label name = Label.of("job-" + left);
             full.client.insist(new QueueCommand.Take(List.of(FullCluster.JOBS), 1, FullCluster.HOLD_MILLIS));
-            Lease lease = QueueOps.TAKE
+            Lease lease = DeliveryOps.TAKE
                     .decodeReply(((Outcome.Applied) full.client.lastOutcome()).reply())
                     .get(0)
                     .lease();
@@ -182,7 +182,7 @@ class SpaceOwnersTest {
         }
 
         for (int n = 0; client.getsSpaceFor(new QueueCommand.Take(List.of(jobs), 1, 3_600_000)); n++) {
-            Lease lease = QueueOps.TAKE
+            Lease lease = DeliveryOps.TAKE
                     .decodeReply(((Outcome.Applied) client.lastOutcome()).reply())
                     .get(0)
                     .lease();

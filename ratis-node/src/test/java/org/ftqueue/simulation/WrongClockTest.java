@@ -15,7 +15,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.junit.jupiter.api.Test;
 
 /** An hourly schedule on three nodes, of which n2 gets a wrong clock. */
@@ -42,7 +42,7 @@ class WrongClockTest {
         assertThat(itemsAfterLeading(N3, 3)).isEqualTo(4);
 
         QueueCommand take = new QueueCommand.TakeItems(new QueueCommand.Take(List.of(JOBS), 10, 0), "test");
-        assertThat(QueueOps.TAKE_ITEMS.decodeReply(script.call(take).reply()))
+        assertThat(DeliveryOps.TAKE_ITEMS.decodeReply(script.call(take).reply()))
                 .map(taken -> Instant.parse(taken.item().attributes().values().get(ScheduleDefinition.DUE_ATTRIBUTE)))
                 .containsExactly(at(1), at(YEARS_AHEAD), at(2), at(3));
     }

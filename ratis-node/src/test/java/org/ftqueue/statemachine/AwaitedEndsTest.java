@@ -20,6 +20,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.WaitState;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class AwaitedEndsTest {
         Query listing = new Query.Items(JOBS, ItemFilter.ALL, Optional.empty(), 2, 0);
         Outcome page = rig.deliver(Envelope.read(Machine.QUEUE, QueueOps.encode(listing)))
                 .get(0);
-        return QueueOps.ITEMS
+        return ItemOps.ITEMS
                 .decodeReply(((Outcome.Applied) page).reply())
                 .items()
                 .get(number)

@@ -41,7 +41,8 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.Golden;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.junit.jupiter.api.Test;
 
 /** What the record of an item says through its life, one story at a time. {@code QueueModelTest} has the random ones. */
@@ -81,7 +82,7 @@ class ItemRecordsTest {
                 .contains(new QueuedItem.Failure(
                         "second", Optional.of(cluster.now), Optional.of(worker), Label.of("jobs"), 2));
 
-        assertThat(cluster.call(QueueOps.RETRY, new QueueCommand.RetryItems(DEAD, List.of(id))))
+        assertThat(cluster.call(ItemOps.RETRY, new QueueCommand.RetryItems(DEAD, List.of(id))))
                 .containsExactly(Optional.of(ItemState.DEAD));
         cluster.apply(Rig.create("other"));
         cluster.apply(new QueueCommand.Move(JOBS, queue("other"), 1));
@@ -132,7 +133,7 @@ class ItemRecordsTest {
                                     : later.get(1).plus(-1),
                             later.get(1));
             assertThat(first.call(
-                            QueueOps.DELETE, new QueueCommand.DeleteItems(JOBS, List.of(later.get(0), later.get(2)))))
+                            ItemOps.DELETE, new QueueCommand.DeleteItems(JOBS, List.of(later.get(0), later.get(2)))))
                     .as("the ids of the other clusters name nothing here")
                     .containsOnly(Optional.empty());
             assertThat(ItemRig.restarted(first.rig.snapshot()).push("after a restart"))
@@ -320,7 +321,7 @@ class ItemRecordsTest {
 
         assertThat(cluster.item(id).attributes()).isEqualTo(largest);
         assertThat(cluster.item(id).failure().orElseThrow().reason()).isEqualTo("€".repeat(341));
-        assertThat(cluster.call(QueueOps.POP, new QueueCommand.Pop(JOBS, 1, false))
+        assertThat(cluster.call(DeliveryOps.POP, new QueueCommand.Pop(JOBS, 1, false))
                         .get(0))
                 .hasSize(Item.MAX_BYTES);
     }
@@ -334,9 +335,9 @@ class ItemRecordsTest {
         ItemId needle = cluster.push("aaaab");
         Query.Items search = new Query.Items(JOBS, ItemFilter.ALL.matching("aaaab"), Optional.empty(), 100, 0);
 
-        ItemPage first = cluster.query(QueueOps.ITEMS, search);
+        ItemPage first = cluster.query(ItemOps.ITEMS, search);
         cluster.push("aaaab");
-        ItemPage second = cluster.query(QueueOps.ITEMS, search.at(first.next().orElseThrow()));
+        ItemPage second = cluster.query(ItemOps.ITEMS, search.at(first.next().orElseThrow()));
 
         assertThat(first.items()).isEmpty();
         assertThat(second.items()).extracting(QueuedItem::id).containsExactly(needle);

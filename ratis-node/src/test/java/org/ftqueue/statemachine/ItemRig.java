@@ -38,7 +38,10 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.wire.LogEntryCodec;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** One client of a host whose entries have a time of day. */
@@ -159,7 +162,7 @@ final class ItemRig {
     List<ItemId> push(PushOptions options, String... bodies) {
         QueueCommand.Push push =
                 new QueueCommand.Push(JOBS, Stream.of(bodies).map(Item::of).toList(), options);
-        return call(QueueOps.PUSH_FOR_IDS, new QueueCommand.PushForIds(push)).ids();
+        return call(PushOps.PUSH_FOR_IDS, new QueueCommand.PushForIds(push)).ids();
     }
 
     ItemId push(String body) {
@@ -169,12 +172,12 @@ final class ItemRig {
     /** Takes one item for 30 s, as the worker "h:7". */
     TakenItem take(QueueRef queue) {
         QueueCommand.Take take = new QueueCommand.Take(List.of(queue), 1, 30_000);
-        return call(QueueOps.TAKE_ITEMS, new QueueCommand.TakeItems(take, "h:7"))
+        return call(DeliveryOps.TAKE_ITEMS, new QueueCommand.TakeItems(take, "h:7"))
                 .get(0);
     }
 
     GivenBack takeAndGiveBack(QueueRef queue, GiveBack.How how, String reason) {
-        return call(QueueOps.GIVE_BACK, new GiveBack(take(queue).lease(), how, 0, reason));
+        return call(DeliveryOps.GIVE_BACK, new GiveBack(take(queue).lease(), how, 0, reason));
     }
 
     /** Follows the cursors to the end. */
@@ -182,7 +185,7 @@ final class ItemRig {
         List<QueuedItem> all = new ArrayList<>();
         Optional<ItemPage.Cursor> from = Optional.empty();
         do {
-            ItemPage page = query(QueueOps.ITEMS, new Query.Items(queue, filter, from, 100, Item.MAX_BYTES));
+            ItemPage page = query(ItemOps.ITEMS, new Query.Items(queue, filter, from, 100, Item.MAX_BYTES));
             all.addAll(page.items());
             from = page.next();
         } while (from.isPresent());

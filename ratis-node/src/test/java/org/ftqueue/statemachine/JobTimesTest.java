@@ -40,6 +40,8 @@ import org.ftqueue.ordering.ReplicatedStateMachine.Answers;
 import org.ftqueue.statemachine.queue.HeapChunks;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsOps;
 import org.junit.jupiter.api.AfterEach;
@@ -112,7 +114,7 @@ class JobTimesTest {
 
     private Lease takeAfter(long waitMillis) {
         millis += waitMillis;
-        return QueueOps.TAKE_ITEMS.decodeReply(apply(TAKE)).get(0).lease();
+        return DeliveryOps.TAKE_ITEMS.decodeReply(apply(TAKE)).get(0).lease();
     }
 
     private void acknowledgeAfter(long runMillis, Lease lease) {
@@ -121,7 +123,7 @@ class JobTimesTest {
     }
 
     private QueueDetails details() {
-        return QueueOps.DESCRIBE.decodeReply(read(new Query.Describe(JOBS)));
+        return ManagementOps.DESCRIBE.decodeReply(read(new Query.Describe(JOBS)));
     }
 
     private RecentJobs jobs() {
@@ -197,7 +199,7 @@ class JobTimesTest {
                         new RecentJobs.Task("", new RecentJobs.Attempts(1, 0, 0.1, all(1, 10))));
         assertThat(jobs().workers()).containsExactly(new RecentJobs.Worker("", "w1", 0, jobs().attempts()));
         assertThat(leader.queueOverview(10).toString()).contains("9990").doesNotContain("report", "w1");
-        assertThat(QueueOps.DESCRIBE_ALL
+        assertThat(ManagementOps.DESCRIBE_ALL
                         .decodeReply(read(new Query.DescribeAll(new Query.ListQueues("*", 0, 10))))
                         .toString())
                 .contains("9990")

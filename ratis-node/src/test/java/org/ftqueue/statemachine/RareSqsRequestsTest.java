@@ -35,6 +35,7 @@ import org.ftqueue.api.SqsReplies.Receipt;
 import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.api.SqsReplies.Stored;
 import org.ftqueue.wire.MessageIds;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsOps;
 import org.junit.jupiter.api.Test;
@@ -127,7 +128,7 @@ class RareSqsRequestsTest {
         assertThat(send(fifo("g", "id0"), fifo("g", "new"), fifo("g", "id1"), fifo("h", "id2")))
                 .as("a duplicate succeeds, unless it would pass a refused message of its group")
                 .containsExactly(Status.DONE, Status.TOO_MANY_IDS, Status.TOO_MANY_IDS, Status.DONE);
-        assertThat(cluster.query(QueueOps.SIZE, new QueueCommand.Query.Size(ItemRig.JOBS)))
+        assertThat(cluster.query(ManagementOps.SIZE, new QueueCommand.Query.Size(ItemRig.JOBS)))
                 .isEqualTo(capacity);
         cluster.after(Duration.ofMinutes(6));
         assertThat(send(fifo("g", "new"))).containsExactly(Status.DONE);

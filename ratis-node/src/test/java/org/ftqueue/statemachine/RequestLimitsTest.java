@@ -34,7 +34,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -100,11 +100,11 @@ class RequestLimitsTest {
     void aPopRemovesNoJobThatItCannotReturn() {
         cluster.apply(new Push(JOBS, List.of(Item.of(1), Item.of("text")), PushOptions.NONE.withAttribute("a", "b")));
         cluster.assertRefuses(new Pop(JOBS, 2, true), Reason.NOT_AN_INT, "it stays in the queue");
-        assertThat(cluster.call(QueueOps.POP, new Pop(JOBS, 1, true))).containsExactly(Item.of(1));
+        assertThat(cluster.call(DeliveryOps.POP, new Pop(JOBS, 1, true))).containsExactly(Item.of(1));
 
         cluster.apply(new Push(JOBS, List.of(new byte[Item.MAX_BYTES])));
-        assertThat(cluster.call(QueueOps.POP, new Pop(JOBS, 2, false))).containsExactly(Item.of("text"));
-        assertThat(cluster.call(QueueOps.POP, new Pop(JOBS, 2, false))).hasSize(1);
+        assertThat(cluster.call(DeliveryOps.POP, new Pop(JOBS, 2, false))).containsExactly(Item.of("text"));
+        assertThat(cluster.call(DeliveryOps.POP, new Pop(JOBS, 2, false))).hasSize(1);
     }
 
     @Test
@@ -140,13 +140,13 @@ class RequestLimitsTest {
         List<LeasedItem> last = List.of();
         for (int i = 0; i < QueueCommand.MAX_UNREADY / QueueCommand.MAX_BATCH; i++) {
             cluster.apply(new Push(JOBS, BATCH));
-            last = cluster.call(QueueOps.TAKE, take);
+            last = cluster.call(DeliveryOps.TAKE, take);
         }
         cluster.apply(new Push(JOBS, BATCH));
 
         cluster.assertRefuses(take, Reason.LIMIT_EXCEEDED, "1000000 leased");
         cluster.apply(new QueueCommand.Acknowledge(last.get(0).lease()));
-        assertThat(cluster.call(QueueOps.TAKE, take)).hasSize(1);
+        assertThat(cluster.call(DeliveryOps.TAKE, take)).hasSize(1);
     }
 
     @Tag("full")

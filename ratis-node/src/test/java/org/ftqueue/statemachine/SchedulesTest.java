@@ -60,7 +60,7 @@ class SchedulesTest {
     }
 
     private long add(Timetable timetable) {
-        return cluster.call(QueueOps.ADD_SCHEDULE, new AddSchedule(schedule("report", timetable, "x"), false));
+        return cluster.call(ScheduleOps.ADD_SCHEDULE, new AddSchedule(schedule("report", timetable, "x"), false));
     }
 
     private List<Step> steps() {
@@ -107,7 +107,7 @@ class SchedulesTest {
     }
 
     private List<ScheduleInfo> listed() {
-        return cluster.query(QueueOps.LIST_SCHEDULES, ListSchedules.FIRST).schedules();
+        return cluster.query(ScheduleOps.LIST_SCHEDULES, ListSchedules.FIRST).schedules();
     }
 
     private String lastFailure() {
@@ -511,7 +511,7 @@ class SchedulesTest {
 
         List<String> names = new ArrayList<>();
         for (Optional<ListSchedules> query = Optional.of(ListSchedules.FIRST); query.isPresent(); ) {
-            ScheduleInfo.Page page = cluster.query(QueueOps.LIST_SCHEDULES, query.get());
+            ScheduleInfo.Page page = cluster.query(ScheduleOps.LIST_SCHEDULES, query.get());
             page.schedules().forEach(info -> names.add(info.definition().name()));
             query = page.next();
         }

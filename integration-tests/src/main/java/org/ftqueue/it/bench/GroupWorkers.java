@@ -18,7 +18,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 
 /** Three nodes, by default with small heaps, and 64 workers with a connection each. A worker takes one item, then acknowledges it. */
 final class GroupWorkers implements AutoCloseable {
@@ -104,7 +104,7 @@ final class GroupWorkers implements AutoCloseable {
     }
 
     private static CompletableFuture<Void> acknowledge(FtqClient client, Outcome.Applied taken) {
-        TakenItem only = QueueOps.TAKE_ITEMS.decodeReply(taken.reply()).get(0);
+        TakenItem only = DeliveryOps.TAKE_ITEMS.decodeReply(taken.reply()).get(0);
         return client.submit(new QueueCommand.Acknowledge(only.lease())).thenAccept(GroupWorkers::applied);
     }
 

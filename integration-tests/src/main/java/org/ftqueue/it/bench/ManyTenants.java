@@ -24,7 +24,7 @@ import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Groups;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 
 /**
  * Measures the heap of 100,000 tenants with 2,000,000 interleaved jobs, and finishes the jobs while the leader dies. Among so many tenants
@@ -148,7 +148,7 @@ final class ManyTenants {
 
     /** The leader dies while this worker holds leases, and the others have requests in flight. */
     private void finish(Outcome.Applied taken) {
-        List<TakenItem> items = QueueOps.TAKE_ITEMS.decodeReply(taken.reply());
+        List<TakenItem> items = DeliveryOps.TAKE_ITEMS.decodeReply(taken.reply());
         if (ledger.finished() + items.size() > jobs / 10 && leaderKilled.compareAndSet(false, true)) {
             NodeId leader = run.cluster().awaitLeader();
             run.cluster().kill(leader);

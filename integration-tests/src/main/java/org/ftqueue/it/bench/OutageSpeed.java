@@ -8,7 +8,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 
 /**
  * Measures a cluster whose workers fail, on three new nodes with heaps of 1 GiB. Throws if a job was lost, repeated or refused, or a node
@@ -27,7 +27,7 @@ public final class OutageSpeed {
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), spec);
                 FtqClient client =
                         FtqClient.connect(ClientOptions.of(cluster.addresses()).withDeadline(OutageRun.TIMEOUT))) {
-            client.call(QueueOps.SET_LIMITS, new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER))
+            client.call(ManagementOps.SET_LIMITS, new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER))
                     .join();
             new FailingJobs(new OutageRun(cluster, client, new NodeMeter(cluster), scale, table)).measure();
             cluster.assertNoneDied();

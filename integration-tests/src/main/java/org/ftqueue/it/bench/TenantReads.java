@@ -11,8 +11,8 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.QueueOps;
 
 /** Compares the CPU time of two reads in fair queues of 50,000 and of 500,000 jobs: a small tenant's listing, and a result by id. */
 record TenantReads(OutageRun run) {
@@ -71,7 +71,7 @@ record TenantReads(OutageRun run) {
                 Optional.empty(),
                 LISTED_JOBS,
                 TenantSpeed.JOB_BYTES);
-        return run.client().query(QueueOps.ITEMS, query).thenAccept(page -> {
+        return run.client().query(ItemOps.ITEMS, query).thenAccept(page -> {
             if (page.items().size() != LISTED_JOBS) {
                 throw new IllegalStateException("a listing has " + page.items().size() + " jobs");
             }

@@ -35,7 +35,7 @@ import org.ftqueue.it.Browser;
 import org.ftqueue.it.Scenario;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -244,7 +244,7 @@ class ConsoleJobsIT {
         create("bills.dead");
         fail(start(bills, "bill", 2), GiveBack.How.REJECT, i -> "declined");
         client.call(
-                        QueueOps.SET_OPTIONS,
+                        ManagementOps.SET_OPTIONS,
                         new QueueCommand.SetOptions(bills, new QueueOptions(1, Optional.of(Label.of("unpaid")))))
                 .join();
 

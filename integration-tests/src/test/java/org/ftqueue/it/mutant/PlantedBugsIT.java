@@ -41,7 +41,7 @@ class PlantedBugsIT {
     private static final Patch PUSHES_AGAIN =
             new Patch("statemachine/SessionTable.java", "        if (!answers.holds(request.number())) {", """
                     if (request.number() < answers.next() && request.machine() == org.ftqueue.api.Machine.QUEUE
-                            && request.command()[0] == org.ftqueue.wire.queue.QueueOps.PUSH.opcode()) {
+                            && request.command()[0] == org.ftqueue.wire.queue.PushOps.PUSH.opcode()) {
                         return execution.apply(at, request);
                     }
                     if (!answers.holds(request.number())) {""");

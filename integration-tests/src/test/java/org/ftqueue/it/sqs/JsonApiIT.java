@@ -43,7 +43,7 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -82,7 +82,7 @@ class JsonApiIT {
     }
 
     private Lease take(FtqClient client) {
-        return client.call(QueueOps.TAKE, new QueueCommand.Take(List.of(QueueRef.of(Label.of(queue))), 1, 600_000))
+        return client.call(DeliveryOps.TAKE, new QueueCommand.Take(List.of(QueueRef.of(Label.of(queue))), 1, 600_000))
                 .join()
                 .get(0)
                 .lease();

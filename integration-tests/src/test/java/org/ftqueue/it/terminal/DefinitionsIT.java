@@ -30,7 +30,8 @@ import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -134,14 +135,14 @@ class DefinitionsIT {
                     .toList();
             for (QueueRef queue : filled) {
                 client.push(queue, List.of(Item.of("leased"), Item.of("ready"))).join();
-                client.call(QueueOps.TAKE, new QueueCommand.Take(List.of(queue), 1, 3_600_000))
+                client.call(DeliveryOps.TAKE, new QueueCommand.Take(List.of(queue), 1, 3_600_000))
                         .join();
             }
             done("apply --prune --force --yes", second.yaml());
             assertThat(done("definitions export " + prefix + "*")).isEqualTo(expected.yaml());
             assertThat(prune(second.yaml())).startsWith("No changes.");
             for (QueueRef queue : filled) {
-                assertThat(client.query(QueueOps.ITEMS, new Query.Items(queue, ItemFilter.ALL, Optional.empty(), 9, 9))
+                assertThat(client.query(ItemOps.ITEMS, new Query.Items(queue, ItemFilter.ALL, Optional.empty(), 9, 9))
                                 .join()
                                 .items())
                         .extracting(item -> item.state().word() + " " + Item.text(item.body()))

@@ -25,7 +25,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -190,7 +190,7 @@ class PartialWorkIT {
             Awaitility.await()
                     .atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofMillis(10))
-                    .until(() -> client.query(QueueOps.SIZE, size).join() > 0);
+                    .until(() -> client.query(ManagementOps.SIZE, size).join() > 0);
         }
     }
 

@@ -69,7 +69,17 @@ public record PushOptions(
 
     /** Options that a cluster accepts from level 2 on. */
     public PushOptions(long delayMillis, Optional<Label> key, long keyMillis) {
-        this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0, Optional.empty(), Optional.empty(), false, Optional.empty());
+        this(
+                delayMillis,
+                key,
+                keyMillis,
+                Attributes.NONE,
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty());
     }
 
     public PushOptions delayedBy(long millis) {

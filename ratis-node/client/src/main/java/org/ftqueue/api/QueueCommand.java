@@ -312,7 +312,17 @@ public sealed interface QueueCommand {
                 Optional<Boolean> dropExpired,
                 OptionalLong maxItems,
                 OptionalLong maxBytes) {
-            this(queue, options, dropExpired, maxItems, maxBytes, Optional.empty(), OptionalInt.empty(), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE);
+            this(
+                    queue,
+                    options,
+                    dropExpired,
+                    maxItems,
+                    maxBytes,
+                    Optional.empty(),
+                    OptionalInt.empty(),
+                    OptionalLong.empty(),
+                    Fairness.Change.NONE,
+                    QueueOptions.Change.NONE);
         }
 
         /** Returns a change of both limits on the pace, and of nothing else. */
@@ -324,7 +334,10 @@ public sealed interface QueueCommand {
                     OptionalLong.empty(),
                     OptionalLong.empty(),
                     Optional.of(rate),
-                    OptionalInt.of(maxLeased), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE);
+                    OptionalInt.of(maxLeased),
+                    OptionalLong.empty(),
+                    Fairness.Change.NONE,
+                    QueueOptions.Change.NONE);
         }
 
         /** Returns a change of how long acknowledged items are kept, and of nothing else. 0 deletes those that are kept. */
@@ -337,7 +350,9 @@ public sealed interface QueueCommand {
                     OptionalLong.empty(),
                     Optional.empty(),
                     OptionalInt.empty(),
-                    OptionalLong.of(millis), Fairness.Change.NONE, QueueOptions.Change.NONE);
+                    OptionalLong.of(millis),
+                    Fairness.Change.NONE,
+                    QueueOptions.Change.NONE);
         }
 
         /** Returns this change together with one of the settings for groups, which needs level 5. */

@@ -45,7 +45,19 @@ public record QueueDetails(
             long oldestReadyMillis,
             QueueOptions options,
             QueueTraffic traffic) {
-        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, QueueSettings.DEFAULT, QueueOutcomes.NONE, 0, 0, 0);
+        this(
+                summary,
+                leased,
+                delayed,
+                dead,
+                oldestReadyMillis,
+                options,
+                traffic,
+                QueueSettings.DEFAULT,
+                QueueOutcomes.NONE,
+                0,
+                0,
+                0);
     }
 
     /** Whether it was made for items that other queues gave up: they wait for a person, and their age is no fault. */

@@ -13,5 +13,4 @@ public record QueueOutcomes(
         long acknowledged, long failed, long deadLettered, long dropped, long done, long doneEvicted, long cancelled) {
     /** Of a new queue, and of every queue below level 4. */
     public static final QueueOutcomes NONE = new QueueOutcomes(0, 0, 0, 0, 0, 0, 0);
-
 }

@@ -10,7 +10,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 
 /** The classic operations over an {@link FtqClient}. */
 record ClassicQueue(FtqClient client) implements FTQueue {
@@ -37,12 +37,12 @@ record ClassicQueue(FtqClient client) implements FTQueue {
 
     @Override
     public int qPop(int queueId) {
-        return first(join(client.call(QueueOps.POP, new Pop(QueueRef.of(queueId), 1, true))));
+        return first(join(client.call(DeliveryOps.POP, new Pop(QueueRef.of(queueId), 1, true))));
     }
 
     @Override
     public int qTop(int queueId) {
-        return first(join(client.query(QueueOps.TOP, new Query.Top(QueueRef.of(queueId), true))));
+        return first(join(client.query(DeliveryOps.TOP, new Query.Top(QueueRef.of(queueId), true))));
     }
 
     @Override

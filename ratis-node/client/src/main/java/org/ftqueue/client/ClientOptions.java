@@ -52,7 +52,8 @@ public record ClientOptions(
     }
 
     public static ClientOptions of(List<NodeAddress> nodes) {
-        return new ClientOptions(nodes, Duration.ofSeconds(30), Duration.ofSeconds(2), MAX_OUTSTANDING, true, "ftq", false);
+        return new ClientOptions(
+                nodes, Duration.ofSeconds(30), Duration.ofSeconds(2), MAX_OUTSTANDING, true, "ftq", false);
     }
 
     /**

@@ -41,11 +41,16 @@ import org.ftqueue.api.UnavailableException;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.ftqueue.wire.queue.ScheduleOps;
+import org.ftqueue.wire.queue.TransactionOps;
 
 /**
  * A client of a cluster, with one session at a time.
@@ -290,29 +295,29 @@ public final class FtqClient implements AutoCloseable {
 
     /** The id of the queue with this label, which now exists. */
     public CompletableFuture<Integer> create(Label label) {
-        return call(QueueOps.CREATE, new QueueCommand.Create(label), Long::intValue);
+        return call(ManagementOps.CREATE, new QueueCommand.Create(label), Long::intValue);
     }
 
     /** How many items were thrown away. */
     public CompletableFuture<Long> destroy(QueueRef queue, boolean onlyIfEmpty) {
-        return call(QueueOps.DESTROY, new QueueCommand.Destroy(queue, onlyIfEmpty));
+        return call(ManagementOps.DESTROY, new QueueCommand.Destroy(queue, onlyIfEmpty));
     }
 
     /** Adds all items at the tail, or none; how many the queue holds now. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items) {
         pushesInsideOnce.check();
-        return call(QueueOps.PUSH, new QueueCommand.Push(queue, items));
+        return call(PushOps.PUSH, new QueueCommand.Push(queue, items));
     }
 
     /** The same with options; {@link QueueCommand#STORED_BEFORE} if an item with this key was stored before. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items, PushOptions options) {
         pushesInsideOnce.check();
-        return call(QueueOps.PUSH_WITH, new QueueCommand.Push(queue, items, options));
+        return call(PushOps.PUSH_WITH, new QueueCommand.Push(queue, items, options));
     }
 
     /** Removes up to {@code count} items from the head, at least one. */
     public CompletableFuture<List<byte[]>> pop(QueueRef queue, int count) {
-        return call(QueueOps.POP, new QueueCommand.Pop(queue, count, false));
+        return call(DeliveryOps.POP, new QueueCommand.Pop(queue, count, false));
     }
 
     /** As {@link #pop(QueueRef, int)}, but waits so long for an item. */
@@ -343,7 +348,7 @@ public final class FtqClient implements AutoCloseable {
      * @return what each answered, for {@link Op#decodeReply} of its row
      */
     public CompletableFuture<List<byte[]>> transaction(List<QueueCommand> operations) {
-        return call(QueueOps.TRANSACTION, new QueueCommand.Transaction(operations));
+        return call(TransactionOps.TRANSACTION, new QueueCommand.Transaction(operations));
     }
 
     /** Begins a transaction, with a typed result for each of its operations. */
@@ -372,48 +377,48 @@ public final class FtqClient implements AutoCloseable {
 
     /** Says when items of the queue are given up, and where they go. */
     public CompletableFuture<Void> setOptions(QueueRef queue, QueueOptions options) {
-        return call(QueueOps.SET_OPTIONS, new QueueCommand.SetOptions(queue, options));
+        return call(ManagementOps.SET_OPTIONS, new QueueCommand.SetOptions(queue, options));
     }
 
     /** Moves up to {@code count} items from the head of one queue to the end of another, in one step; how many. */
     public CompletableFuture<Long> move(QueueRef from, QueueRef to, int count) {
-        return call(QueueOps.MOVE, new QueueCommand.Move(from, to, count));
+        return call(ItemOps.MOVE, new QueueCommand.Move(from, to, count));
     }
 
     /** How many items were thrown away. */
     public CompletableFuture<Long> purge(QueueRef queue) {
-        return call(QueueOps.PURGE, new QueueCommand.Purge(queue));
+        return call(ManagementOps.PURGE, new QueueCommand.Purge(queue));
     }
 
     /** The head, left in place. */
     public CompletableFuture<byte[]> top(QueueRef queue) {
-        return query(QueueOps.TOP, new QueueCommand.Query.Top(queue, false)).thenApply(items -> items.get(0));
+        return query(DeliveryOps.TOP, new QueueCommand.Query.Top(queue, false)).thenApply(items -> items.get(0));
     }
 
     /** How many items are ready. */
     public CompletableFuture<Long> size(QueueRef queue) {
-        return query(QueueOps.SIZE, new QueueCommand.Query.Size(queue));
+        return query(ManagementOps.SIZE, new QueueCommand.Query.Size(queue));
     }
 
     /** The id, or -1. */
     public CompletableFuture<Integer> id(Label label) {
-        return query(QueueOps.ID, new QueueCommand.Query.Id(label)).thenApply(Long::intValue);
+        return query(ManagementOps.ID, new QueueCommand.Query.Id(label)).thenApply(Long::intValue);
     }
 
     /** Queues whose labels match, in order of their ids; see {@link QueueCommand.Query.ListQueues}. */
     public CompletableFuture<QueuePage> list(String glob, int afterId, int rows) {
-        return query(QueueOps.LIST, new QueueCommand.Query.ListQueues(glob, afterId, rows));
+        return query(ManagementOps.LIST, new QueueCommand.Query.ListQueues(glob, afterId, rows));
     }
 
     /** A queue with its leased, delayed and dead items, and its settings. */
     public CompletableFuture<QueueDetails> details(QueueRef queue) {
-        return query(QueueOps.DESCRIBE, new QueueCommand.Query.Describe(queue));
+        return query(ManagementOps.DESCRIBE, new QueueCommand.Query.Describe(queue));
     }
 
     /** As {@link #list}, with details. */
     public CompletableFuture<QueueDetails.Page> listDetails(String glob, int afterId, int rows) {
         QueueCommand.Query.ListQueues list = new QueueCommand.Query.ListQueues(glob, afterId, rows);
-        return query(QueueOps.DESCRIBE_ALL, new QueueCommand.Query.DescribeAll(list));
+        return query(ManagementOps.DESCRIBE_ALL, new QueueCommand.Query.DescribeAll(list));
     }
 
     // ---- items with records, from level 3 on
@@ -421,7 +426,7 @@ public final class FtqClient implements AutoCloseable {
     /** As {@link #push(QueueRef, List, PushOptions)}, and returns the ids of the items. */
     public CompletableFuture<Pushed> pushForIds(QueueRef queue, List<byte[]> items, PushOptions options) {
         pushesInsideOnce.check();
-        return call(QueueOps.PUSH_FOR_IDS, new QueueCommand.PushForIds(new QueueCommand.Push(queue, items, options)));
+        return call(PushOps.PUSH_FOR_IDS, new QueueCommand.PushForIds(new QueueCommand.Push(queue, items, options)));
     }
 
     /**
@@ -433,12 +438,16 @@ public final class FtqClient implements AutoCloseable {
             List<QueueRef> queues, int count, Duration lease, Duration wait, String worker) {
         QueueCommand.Take take = new QueueCommand.Take(queues, count, lease.toMillis());
         return TypedCalls.waiting(
-                this, new QueueCommand.TakeItems(take, worker), take.queues(), wait, QueueOps.TAKE_ITEMS::decodeReply);
+                this,
+                new QueueCommand.TakeItems(take, worker),
+                take.queues(),
+                wait,
+                DeliveryOps.TAKE_ITEMS::decodeReply);
     }
 
     /** Releases or rejects an item with a reason, or gives it back uncounted; returns what became of it. */
     public CompletableFuture<GivenBack> giveBack(QueueCommand.GiveBack giveBack) {
-        return call(QueueOps.GIVE_BACK, giveBack);
+        return call(DeliveryOps.GIVE_BACK, giveBack);
     }
 
     /**
@@ -448,7 +457,7 @@ public final class FtqClient implements AutoCloseable {
      */
     public CompletableFuture<ItemPage> items(
             QueueRef queue, ItemFilter filter, Optional<ItemPage.Cursor> from, int count) {
-        return query(QueueOps.ITEMS, new QueueCommand.Query.Items(queue, filter, from, count, Item.MAX_BYTES));
+        return query(ItemOps.ITEMS, new QueueCommand.Query.Items(queue, filter, from, count, Item.MAX_BYTES));
     }
 
     /** Returns the item with this id, if it is in the queue or among its dead letters. */
@@ -459,17 +468,17 @@ public final class FtqClient implements AutoCloseable {
 
     /** Adds a schedule; returns false if an equal one exists. A different one of that name is {@link Reason#SCHEDULE_EXISTS}. */
     public CompletableFuture<Boolean> addSchedule(ScheduleDefinition schedule) {
-        return call(QueueOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, false), added -> added > 0);
+        return call(ScheduleOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, false), added -> added > 0);
     }
 
     /** Adds a schedule, or replaces the one of that name. */
     public CompletableFuture<Void> replaceSchedule(ScheduleDefinition schedule) {
-        return call(QueueOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, true), added -> null);
+        return call(ScheduleOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, true), added -> null);
     }
 
     /** Removes a schedule. The items that it has pushed stay. */
     public CompletableFuture<Void> removeSchedule(String name) {
-        return call(QueueOps.REMOVE_SCHEDULE, new QueueCommand.RemoveSchedule(name));
+        return call(ScheduleOps.REMOVE_SCHEDULE, new QueueCommand.RemoveSchedule(name));
     }
 
     /**
@@ -492,7 +501,7 @@ public final class FtqClient implements AutoCloseable {
 
     private CompletableFuture<List<ScheduleInfo>> schedules(
             QueueCommand.Query.ListSchedules from, List<ScheduleInfo> found) {
-        return query(QueueOps.LIST_SCHEDULES, from).thenCompose(page -> {
+        return query(ScheduleOps.LIST_SCHEDULES, from).thenCompose(page -> {
             found.addAll(page.schedules());
             return page.next()
                     .map(next -> schedules(next, found))
@@ -502,12 +511,12 @@ public final class FtqClient implements AutoCloseable {
 
     /** Removes items or dead letters; returns for each id the state that the item had, or none if it was not found. */
     public CompletableFuture<List<Optional<ItemState>>> delete(QueueRef queue, List<ItemId> ids) {
-        return call(QueueOps.DELETE, new QueueCommand.DeleteItems(queue, ids));
+        return call(ItemOps.DELETE, new QueueCommand.DeleteItems(queue, ids));
     }
 
     /** Returns dead letters to their queue and makes delayed items ready; the result is as that of {@link #delete}. */
     public CompletableFuture<List<Optional<ItemState>>> retry(QueueRef queue, List<ItemId> ids) {
-        return call(QueueOps.RETRY, new QueueCommand.RetryItems(queue, ids));
+        return call(ItemOps.RETRY, new QueueCommand.RetryItems(queue, ids));
     }
 
     /** As {@link #retry}, and drops the checkpoints of the retried items. From level 6 on. */
@@ -522,17 +531,17 @@ public final class FtqClient implements AutoCloseable {
 
     /** Stops the deliveries of a queue; returns false if it was paused already. */
     public CompletableFuture<Boolean> pause(QueueRef queue) {
-        return call(QueueOps.PAUSE, new QueueCommand.Pause(queue), changed -> changed > 0);
+        return call(ManagementOps.PAUSE, new QueueCommand.Pause(queue), changed -> changed > 0);
     }
 
     /** Lets a paused queue deliver again; returns false if it was not paused. */
     public CompletableFuture<Boolean> resume(QueueRef queue) {
-        return call(QueueOps.RESUME, new QueueCommand.Resume(queue), changed -> changed > 0);
+        return call(ManagementOps.RESUME, new QueueCommand.Resume(queue), changed -> changed > 0);
     }
 
     /** Lets the next push with this key be stored; returns false if the queue did not remember the key. */
     public CompletableFuture<Boolean> forgetKey(QueueRef queue, Label key) {
-        return call(QueueOps.FORGET_KEY, new QueueCommand.ForgetKey(queue, key), changed -> changed > 0);
+        return call(PushOps.FORGET_KEY, new QueueCommand.ForgetKey(queue, key), changed -> changed > 0);
     }
 
     /** Begins a change of the settings of one queue, with a method for each. */
@@ -542,7 +551,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** Changes the given settings of one queue. */
     public CompletableFuture<Void> configure(QueueCommand.Configure changes) {
-        return call(QueueOps.CONFIGURE, changes);
+        return call(ManagementOps.CONFIGURE, changes);
     }
 
     /** Returns an item, also a dead or done one; else {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. From level 4 on. */

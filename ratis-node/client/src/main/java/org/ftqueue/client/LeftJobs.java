@@ -8,7 +8,7 @@ import org.ftqueue.api.QueueCommand.Query.Size;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 
 /** Finds the jobs that a worker with {@link WorkOptions#untilEmpty} leaves behind. Confined to the client's thread. */
 final class LeftJobs {
@@ -42,7 +42,7 @@ final class LeftJobs {
                 .thenAcceptAsync(
                         answer -> {
                             if (answer.outcome() instanceof Outcome.Applied size
-                                    && QueueOps.SIZE.decodeReply(size.reply()) > 0) {
+                                    && ManagementOps.SIZE.decodeReply(size.reply()) > 0) {
                                 warning.accept(
                                         "the worker ends, although queue " + queue
                                                 + " has ready jobs; they are paused, or wait for an earlier job of their group");

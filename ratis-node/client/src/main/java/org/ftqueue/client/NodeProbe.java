@@ -39,6 +39,7 @@ import org.ftqueue.wire.StatusCodec;
 import org.ftqueue.wire.TransportCodec;
 import org.ftqueue.wire.WorkerList;
 import org.ftqueue.wire.WorkerListCodec;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 
 /**
@@ -129,7 +130,7 @@ public final class NodeProbe {
                 node,
                 timeout,
                 welcome -> new ClientFrame.StaleRead(CORRELATION, Machine.QUEUE, query),
-                (welcome, answer) -> QueueOps.DESCRIBE_ALL.decodeReply(answer.reply()));
+                (welcome, answer) -> ManagementOps.DESCRIBE_ALL.decodeReply(answer.reply()));
     }
 
     /** The digests that the node took at this index; {@link RejectedException} while it has none. */

@@ -1,12 +1,12 @@
 package org.ftqueue.client;
 
-import org.ftqueue.api.Fairness;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
@@ -98,7 +98,16 @@ public final class SettingsChange {
      */
     public CompletableFuture<Void> apply() {
         return client.configure(new QueueCommand.Configure(
-                        queue, Optional.empty(), dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, Fairness.Change.NONE, QueueOptions.Change.NONE)
+                        queue,
+                        Optional.empty(),
+                        dropExpired,
+                        maxItems,
+                        maxBytes,
+                        rate,
+                        maxLeased,
+                        keepDoneMillis,
+                        Fairness.Change.NONE,
+                        QueueOptions.Change.NONE)
                 .withOptions(options));
     }
 }

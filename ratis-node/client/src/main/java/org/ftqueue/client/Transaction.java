@@ -13,7 +13,8 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.TakenItem;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /**
@@ -58,29 +59,29 @@ public final class Transaction {
 
     /** As {@link FtqClient#push(QueueRef, List, PushOptions)}. */
     public Result<Long> push(QueueRef queue, List<byte[]> items, PushOptions options) {
-        return add(new QueueCommand.Push(queue, items, options), QueueOps.PUSH_WITH::decodeReply);
+        return add(new QueueCommand.Push(queue, items, options), PushOps.PUSH_WITH::decodeReply);
     }
 
     /** As {@link FtqClient#pushForIds}. */
     public Result<Pushed> pushForIds(QueueRef queue, List<byte[]> items, PushOptions options) {
         QueueCommand.Push push = new QueueCommand.Push(queue, items, options);
-        return add(new QueueCommand.PushForIds(push), QueueOps.PUSH_FOR_IDS::decodeReply);
+        return add(new QueueCommand.PushForIds(push), PushOps.PUSH_FOR_IDS::decodeReply);
     }
 
     /** As {@link FtqClient#pop(QueueRef, int)}; if the queue is empty, nothing is done at all. */
     public Result<List<byte[]>> pop(QueueRef queue, int count) {
-        return add(new QueueCommand.Pop(queue, count, false), QueueOps.POP::decodeReply);
+        return add(new QueueCommand.Pop(queue, count, false), DeliveryOps.POP::decodeReply);
     }
 
     /** As {@link FtqClient#take}, without waiting; if no item is ready, the result is empty and the rest is done. */
     public Result<List<LeasedItem>> take(List<QueueRef> queues, int count, Duration lease) {
-        return add(new QueueCommand.Take(queues, count, lease.toMillis()), QueueOps.TAKE::decodeReply);
+        return add(new QueueCommand.Take(queues, count, lease.toMillis()), DeliveryOps.TAKE::decodeReply);
     }
 
     /** As {@link #take}, with the records of the items; see {@link FtqClient#takeItems}. */
     public Result<List<TakenItem>> takeItems(List<QueueRef> queues, int count, Duration lease, String worker) {
         QueueCommand.Take take = new QueueCommand.Take(queues, count, lease.toMillis());
-        return add(new QueueCommand.TakeItems(take, worker), QueueOps.TAKE_ITEMS::decodeReply);
+        return add(new QueueCommand.TakeItems(take, worker), DeliveryOps.TAKE_ITEMS::decodeReply);
     }
 
     /** As {@link FtqClient#settle}; if the lease was lost, nothing is done at all. */

@@ -11,7 +11,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.TakenItem;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 
 /** Turns the answers to commands into values and exceptions, and deals with those that no caller waits for. Thread-safe. */
 final class TypedCalls {
@@ -70,13 +70,13 @@ final class TypedCalls {
     private static void arrivedLate(FtqClient client, QueueCommand command, byte[] reply) {
         if (command instanceof QueueCommand.Pop pop) {
             ClientLog.warn("a cancelled pop of queue " + pop.queue() + " was executed; items lost: "
-                    + QueueOps.POP.decodeReply(reply).size() + ". A take gives such items back");
+                    + DeliveryOps.POP.decodeReply(reply).size() + ". A take gives such items back");
         } else if (command instanceof QueueCommand.Take) {
-            for (LeasedItem item : QueueOps.TAKE.decodeReply(reply)) {
+            for (LeasedItem item : DeliveryOps.TAKE.decodeReply(reply)) {
                 var unused = client.submit(WorkRequests.untouched(item.lease()));
             }
         } else if (command instanceof QueueCommand.TakeItems) {
-            for (TakenItem item : QueueOps.TAKE_ITEMS.decodeReply(reply)) {
+            for (TakenItem item : DeliveryOps.TAKE_ITEMS.decodeReply(reply)) {
                 var unused = client.submit(WorkRequests.untouched(item.lease()));
             }
         }

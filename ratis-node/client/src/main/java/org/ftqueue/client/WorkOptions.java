@@ -90,7 +90,10 @@ public record WorkOptions(
                 DEFAULT_FIRST_DELAY,
                 DEFAULT_LONGEST_DELAY,
                 Long.MAX_VALUE,
-                false, false, ProcessName.get(), false);
+                false,
+                false,
+                ProcessName.get(),
+                false);
     }
 
     /** The same, of the queues with these labels. */

@@ -19,7 +19,7 @@ import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 
 /** Takes items and gives them back for one worker. Confined to the client's thread; its futures complete there, and never exceptionally. */
 final class WorkRequests {
@@ -89,7 +89,7 @@ final class WorkRequests {
 
     /** Returns the items in the reply to a take. */
     List<WorkItem> items(byte[] reply) {
-        List<WorkItem> items = QueueOps.TAKE_ITEMS.decodeReply(reply).stream()
+        List<WorkItem> items = DeliveryOps.TAKE_ITEMS.decodeReply(reply).stream()
                 .map(taken -> new WorkItem(taken, client))
                 .toList();
         if (!items.isEmpty()) {
@@ -126,7 +126,7 @@ final class WorkRequests {
     CompletableFuture<Returned> giveBack(GiveBack back, int cluster) {
         return send(back, cluster).thenCompose(outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
-                GivenBack given = QueueOps.GIVE_BACK.decodeReply(applied.reply());
+                GivenBack given = DeliveryOps.GIVE_BACK.decodeReply(applied.reply());
                 How how = back.how() == How.UNCOUNTED
                         ? How.UNCOUNTED
                         : given.deadLetters().isPresent() ? How.REJECT : How.RELEASE;

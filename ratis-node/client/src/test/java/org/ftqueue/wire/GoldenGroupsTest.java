@@ -77,7 +77,8 @@ class GoldenGroupsTest {
     void groups() {
         GroupInfo held =
                 new GroupInfo(Optional.of(ACME), 7, 2, 1, 2, RATE, TWO, Optional.of(GroupInfo.Limit.MAX_LEASED), false);
-        GroupInfo free = new GroupInfo(Optional.empty(), 3, 0, 0, 5, RATE, GroupOverrides.NONE, Optional.empty(), false);
+        GroupInfo free =
+                new GroupInfo(Optional.empty(), 3, 0, 0, 5, RATE, GroupOverrides.NONE, Optional.empty(), false);
         Golden.assertGolden(
                 "reply-groups",
                 new GroupInfo.Page(List.of(held, free), true),

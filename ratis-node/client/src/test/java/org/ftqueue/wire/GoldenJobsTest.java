@@ -110,8 +110,8 @@ class GoldenJobsTest {
                 new BatchInfo(NAME, BatchInfo.State.FINISHED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.of(ID), "", ""),
                 BatchCodec::info,
                 BatchCodec::decodeInfo);
-        BatchInfo blocked =
-                new BatchInfo(NAME, BatchInfo.State.BLOCKED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.empty(), "full", "");
+        BatchInfo blocked = new BatchInfo(
+                NAME, BatchInfo.State.BLOCKED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.empty(), "full", "");
         Golden.assertGolden(
                 "reply-batches", new BatchInfo.Page(List.of(blocked), true), BatchCodec::page, BatchCodec::decodePage);
     }

@@ -1,7 +1,5 @@
 package org.ftqueue.wire;
 
-import org.ftqueue.api.Checkpoints;
-import org.ftqueue.api.QueueOutcomes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.wire.Golden.assertGolden;
@@ -18,6 +16,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.GivenBack;
@@ -47,6 +46,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
@@ -333,7 +333,11 @@ class GoldenQueueTest {
                 5_000,
                 QueueOptions.DEFAULT,
                 new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty()),
-                new QueueSettings(true, false, 100, 0, Rate.NONE, 0), QueueOutcomes.NONE, 0, 0, 0);
+                new QueueSettings(true, false, 100, 0, Rate.NONE, 0),
+                QueueOutcomes.NONE,
+                0,
+                0,
+                0);
         assertGolden("reply-description", details, QueueReplies::description, QueueReplies::decodeDescription);
         assertGolden(
                 "reply-descriptions",
@@ -360,7 +364,12 @@ class GoldenQueueTest {
                 Optional.empty(),
                 ATTRIBUTES,
                 2,
-                Item.of(42), Optional.empty(), Optional.empty(), Optional.empty(), Checkpoints.NONE, false);
+                Item.of(42),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Checkpoints.NONE,
+                false);
         assertGolden("reply-taken", List.of(new TakenItem(LEASE, leased)), ItemReplies::taken, ItemCodec::decodeTaken);
 
         QueuedItem.Failure failure = new QueuedItem.Failure("boom", Optional.of(TIME.plusSeconds(2)), ann, JOBS, 20);
@@ -377,7 +386,12 @@ class GoldenQueueTest {
                 Optional.empty(),
                 Attributes.NONE,
                 500,
-                Item.of(42), Optional.empty(), Optional.empty(), Optional.empty(), Checkpoints.NONE, false);
+                Item.of(42),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Checkpoints.NONE,
+                false);
         QueuedItem ready = new QueuedItem(
                 ItemId.parse("1-8"),
                 JOBS,
@@ -391,7 +405,12 @@ class GoldenQueueTest {
                 Optional.empty(),
                 Attributes.NONE,
                 0,
-                new byte[0], Optional.empty(), Optional.empty(), Optional.empty(), Checkpoints.NONE, false);
+                new byte[0],
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Checkpoints.NONE,
+                false);
         assertGolden(
                 "reply-item-page",
                 new ItemPage(List.of(dead, ready), Optional.of(CURSOR)),
@@ -414,7 +433,12 @@ class GoldenQueueTest {
                 Optional.of(Label.of("ann")),
                 Attributes.NONE,
                 2,
-                Item.of(42), Optional.empty(), Optional.empty(), Optional.empty(), Checkpoints.NONE, false);
+                Item.of(42),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Checkpoints.NONE,
+                false);
         assertGolden(
                 "reply-taken-group",
                 List.of(new TakenItem(LEASE, grouped)),
@@ -429,7 +453,11 @@ class GoldenQueueTest {
                 5_000,
                 QueueOptions.DEFAULT,
                 new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty()),
-                new QueueSettings(false, false, 0, 0, Rate.parse("100/m"), 20), QueueOutcomes.NONE, 0, 0, 0);
+                new QueueSettings(false, false, 0, 0, Rate.parse("100/m"), 20),
+                QueueOutcomes.NONE,
+                0,
+                0,
+                0);
         assertGolden("reply-description-pace", paced, QueueReplies::description, QueueReplies::decodeDescription);
     }
 
@@ -459,9 +487,18 @@ class GoldenQueueTest {
                 7,
                 0,
                 List.of(Instant.parse("2027-01-18T08:00:00Z")),
-                Optional.of(new ScheduleInfo.Run(TIME, Optional.of(ID), "")), false, false);
+                Optional.of(new ScheduleInfo.Run(TIME, Optional.of(ID), "")),
+                false,
+                false);
         ScheduleInfo tick = new ScheduleInfo(
-                TICK, "", 0, 1, List.of(), Optional.of(new ScheduleInfo.Run(TIME, Optional.empty(), "full")), false, false);
+                TICK,
+                "",
+                0,
+                1,
+                List.of(),
+                Optional.of(new ScheduleInfo.Run(TIME, Optional.empty(), "full")),
+                false,
+                false);
         assertGolden(
                 "reply-schedules",
                 new ScheduleInfo.Page(List.of(report, tick), true),

@@ -125,7 +125,16 @@ public final class FtqQueue {
 
     private FtqQueue with(OptionalLong maxItems, Optional<Rate> rate, OptionalInt maxLeased) {
         return with(new QueueCommand.Configure(
-                QueueRef.of(label), Optional.empty(), Optional.empty(), maxItems, SAME, rate, maxLeased, OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE));
+                QueueRef.of(label),
+                Optional.empty(),
+                Optional.empty(),
+                maxItems,
+                SAME,
+                rate,
+                maxLeased,
+                OptionalLong.empty(),
+                Fairness.Change.NONE,
+                QueueOptions.Change.NONE));
     }
 
     private FtqQueue with(QueueCommand.Configure change) {

@@ -14,7 +14,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 
 /** The waits of one connection for items of queues. Confined to the connection's thread. */
 public final class ItemAwaits {
@@ -90,7 +90,7 @@ public final class ItemAwaits {
         Envelope request = hold.take();
         if (request.kind() == Envelope.Kind.COMMAND
                 && request.machine() == Machine.QUEUE
-                && QueueOps.TAKE_ITEMS.begins(request.command())
+                && DeliveryOps.TAKE_ITEMS.begins(request.command())
                 && waiters.keySet().containsAll(hold.awaits())) {
             HeldTake take = new HeldTake(request.command().length, submission);
             hold.awaits().forEach(await -> waiters.get(await).hold(take));

@@ -20,7 +20,9 @@ import org.ftqueue.grpc.v1.PushItemsResponse;
 import org.ftqueue.grpc.v1.QueuedItem;
 import org.ftqueue.grpc.v1.TakeItemsResponse;
 import org.ftqueue.grpc.v1.TakenItem;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ItemOps;
+import org.ftqueue.wire.queue.PushOps;
 
 /** Builds the responses of {@link WorkService} that need level 3. */
 final class ItemResponses {
@@ -31,7 +33,7 @@ final class ItemResponses {
     }
 
     static PushItemsResponse.Applied.Builder pushed(byte[] reply) {
-        Pushed pushed = QueueOps.PUSH_FOR_IDS.decodeReply(reply);
+        Pushed pushed = PushOps.PUSH_FOR_IDS.decodeReply(reply);
         return PushItemsResponse.Applied.newBuilder()
                 .setStoredBefore(pushed.ready() == QueueCommand.STORED_BEFORE)
                 .addAllIds(pushed.ids().stream().map(ItemId::toString).toList());
@@ -45,7 +47,7 @@ final class ItemResponses {
     }
 
     static List<TakenItem> taken(byte[] reply) {
-        return QueueOps.TAKE_ITEMS.decodeReply(reply).stream()
+        return DeliveryOps.TAKE_ITEMS.decodeReply(reply).stream()
                 .map(taken -> TakenItem.newBuilder()
                         .setLease(taken.lease().toString())
                         .setItem(item(taken.item()))
@@ -61,7 +63,7 @@ final class ItemResponses {
     }
 
     static GivenBack givenBack(byte[] reply) {
-        org.ftqueue.api.GivenBack back = QueueOps.GIVE_BACK.decodeReply(reply);
+        org.ftqueue.api.GivenBack back = DeliveryOps.GIVE_BACK.decodeReply(reply);
         return GivenBack.newBuilder()
                 .setDeadLetters(back.deadLetters().map(Label::toString).orElse(""))
                 .setDelayMillis(back.delayMillis())
@@ -70,9 +72,7 @@ final class ItemResponses {
 
     static ListItemsResponse page(Outcome outcome) {
         return Responses.of(
-                outcome,
-                ListItemsResponse.getDefaultInstance(),
-                done -> page(QueueOps.ITEMS.decodeReply(done.reply())));
+                outcome, ListItemsResponse.getDefaultInstance(), done -> page(ItemOps.ITEMS.decodeReply(done.reply())));
     }
 
     private static ListItemsResponse.Applied.Builder page(ItemPage page) {
@@ -87,7 +87,7 @@ final class ItemResponses {
                 outcome,
                 ItemStatesResponse.getDefaultInstance(),
                 done -> ItemStatesResponse.Applied.newBuilder()
-                        .addAllStatesValue(QueueOps.DELETE.decodeReply(done.reply()).stream()
+                        .addAllStatesValue(ItemOps.DELETE.decodeReply(done.reply()).stream()
                                 .map(state -> state.map(ItemState::code).orElse(0))
                                 .toList()));
     }

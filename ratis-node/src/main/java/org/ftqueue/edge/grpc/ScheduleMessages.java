@@ -15,7 +15,7 @@ import org.ftqueue.grpc.v1.ListSchedulesResponse;
 import org.ftqueue.grpc.v1.Schedule;
 import org.ftqueue.grpc.v1.ScheduleOptions;
 import org.ftqueue.grpc.v1.ScheduleState;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ScheduleOps;
 
 /** Converts the messages about schedules. Throws as {@link Requests} does. */
 final class ScheduleMessages {
@@ -57,7 +57,7 @@ final class ScheduleMessages {
 
     static ListSchedulesResponse page(Outcome outcome) {
         return Responses.of(outcome, ListSchedulesResponse.getDefaultInstance(), done -> {
-            ScheduleInfo.Page page = QueueOps.LIST_SCHEDULES.decodeReply(done.reply());
+            ScheduleInfo.Page page = ScheduleOps.LIST_SCHEDULES.decodeReply(done.reply());
             ListSchedulesResponse.Applied.Builder applied = ListSchedulesResponse.Applied.newBuilder();
             page.schedules().forEach(info -> applied.addSchedules(state(info)));
             page.next().ifPresent(query -> applied.setNext(query.after()));

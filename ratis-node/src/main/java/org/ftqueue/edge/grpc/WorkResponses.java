@@ -16,7 +16,7 @@ import org.ftqueue.grpc.v1.QueueOptions;
 import org.ftqueue.grpc.v1.TakeResponse;
 import org.ftqueue.grpc.v1.TransactRequest;
 import org.ftqueue.grpc.v1.TransactResponse;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** The responses of {@link WorkService} that carry items or queues. */
@@ -89,12 +89,12 @@ final class WorkResponses {
                 outcome,
                 GetQueueResponse.getDefaultInstance(),
                 done -> GetQueueResponse.Applied.newBuilder()
-                        .setQueue(details(QueueOps.DESCRIBE.decodeReply(done.reply()))));
+                        .setQueue(details(ManagementOps.DESCRIBE.decodeReply(done.reply()))));
     }
 
     static ListQueuesResponse page(Outcome outcome) {
         return Responses.of(outcome, ListQueuesResponse.getDefaultInstance(), done -> {
-            org.ftqueue.api.QueueDetails.Page page = QueueOps.DESCRIBE_ALL.decodeReply(done.reply());
+            org.ftqueue.api.QueueDetails.Page page = ManagementOps.DESCRIBE_ALL.decodeReply(done.reply());
             ListQueuesResponse.Applied.Builder applied =
                     ListQueuesResponse.Applied.newBuilder().setLastId(page.lastId());
             page.queues().forEach(queue -> applied.addQueues(details(queue)));

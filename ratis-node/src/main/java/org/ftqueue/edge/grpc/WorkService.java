@@ -82,6 +82,7 @@ import org.ftqueue.grpc.v1.TransactRequest;
 import org.ftqueue.grpc.v1.TransactResponse;
 import org.ftqueue.grpc.v1.UnsetGroupRequest;
 import org.ftqueue.grpc.v1.WorkGrpc;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Items that stay until their work is done. Called and answering as {@link QueuesService}. */
@@ -219,7 +220,7 @@ final class WorkService extends WorkGrpc.WorkImplBase {
                 Machine.QUEUE,
                 query -> QueueOps.encode(new Query.DescribeAll(query)),
                 WorkResponses::page,
-                (query, reply) -> nextPage(query, QueueOps.DESCRIBE_ALL.decodeReply(reply)));
+                (query, reply) -> nextPage(query, ManagementOps.DESCRIBE_ALL.decodeReply(reply)));
         PageStream.list(calls, call, queues, request.getStale(), () -> WorkRequests.listQueues(request));
     }
 

@@ -20,7 +20,7 @@ import org.ftqueue.observe.failure.FailureSelection;
 import org.ftqueue.observe.failure.FailureSource;
 import org.ftqueue.observe.failure.FailureTally;
 import org.ftqueue.observe.failure.ReasonSample;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ItemOps;
 
 /**
  * Answers the console's requests for failed jobs. Each reads one page of a listing, so the node keeps nothing between them; the browser
@@ -100,7 +100,7 @@ final class FailurePages {
                 call.request().optional("from").map(ItemPage.Cursor::parse),
                 count,
                 Cause.BODY_BYTES);
-        ItemPages.read(call, QueueOps.ITEMS, items, json);
+        ItemPages.read(call, ItemOps.ITEMS, items, json);
     }
 
     private static void write(JsonGenerator json, FailureGroup group) throws IOException {

@@ -18,9 +18,11 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.text.Durations;
 import org.ftqueue.wire.TaskName;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.Op;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ScheduleOps;
 
 /** The paths that need a token or an access key. Each is one query or one command, so a refused request changes nothing. */
 final class ItemPages {
@@ -106,7 +108,7 @@ final class ItemPages {
     // ---- queues, also those beyond the hundred of /console.json
 
     private static void queue(ConsoleCall call) {
-        read(call, QueueOps.DESCRIBE, new Query.Describe(call.queue("queue")), QueueJson::of);
+        read(call, ManagementOps.DESCRIBE, new Query.Describe(call.queue("queue")), QueueJson::of);
     }
 
     private static void queues(ConsoleCall call) {
@@ -118,7 +120,7 @@ final class ItemPages {
         String quoted = match.replaceAll("[*?\\\\]", "\\\\$0");
         int afterId = call.request().number("from", 0, Integer.MAX_VALUE).orElse(0);
         Query.ListQueues list = new Query.ListQueues("*" + quoted + "*", afterId, QUEUES_PER_PAGE);
-        read(call, QueueOps.DESCRIBE_ALL, new Query.DescribeAll(list), QueueJson::of);
+        read(call, ManagementOps.DESCRIBE_ALL, new Query.DescribeAll(list), QueueJson::of);
     }
 
     private static void keepDone(ConsoleCall call) {
@@ -139,7 +141,7 @@ final class ItemPages {
     private static void schedules(ConsoleCall call) {
         Query.ListSchedules list =
                 new Query.ListSchedules(call.request().optional("from").orElse(""));
-        read(call, QueueOps.LIST_SCHEDULES, list, page -> ScheduleJson.of(page, PREVIEW_BYTES));
+        read(call, ScheduleOps.LIST_SCHEDULES, list, page -> ScheduleJson.of(page, PREVIEW_BYTES));
     }
 
     private static String scheduleName(ConsoleCall call) {
@@ -163,7 +165,7 @@ final class ItemPages {
                 request.number("count", 1, MOST_ITEMS).orElse(1),
                 id.isPresent() ? MOST_BYTES : TaskName.SEARCHED_BYTES);
         int shownBytes = id.isPresent() ? MOST_BYTES : PREVIEW_BYTES;
-        read(call, QueueOps.ITEMS, items, page -> ItemJson.of(page, shownBytes, id.isPresent()));
+        read(call, ItemOps.ITEMS, items, page -> ItemJson.of(page, shownBytes, id.isPresent()));
     }
 
     /** Shows one item in any state, as a list. A rejection says whether the id was ever given. */
@@ -186,11 +188,11 @@ final class ItemPages {
     }
 
     private static void delete(ConsoleCall call) {
-        change(call, QueueOps.DELETE, new QueueCommand.DeleteItems(call.queue("queue"), ids(call)));
+        change(call, ItemOps.DELETE, new QueueCommand.DeleteItems(call.queue("queue"), ids(call)));
     }
 
     private static void retry(ConsoleCall call) {
-        change(call, QueueOps.RETRY, new QueueCommand.RetryItems(call.queue("queue"), ids(call)));
+        change(call, ItemOps.RETRY, new QueueCommand.RetryItems(call.queue("queue"), ids(call)));
     }
 
     private static void retryFromStart(ConsoleCall call) {

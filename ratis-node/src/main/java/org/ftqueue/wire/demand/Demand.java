@@ -11,6 +11,7 @@ import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.queue.Growth;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -94,7 +95,7 @@ public record Demand(Kind kind, long mostBytes) {
     }
 
     private static long fairBytes(byte[] command) {
-        if (QueueOps.PUSH.begins(command)) {
+        if (PushOps.PUSH.begins(command)) {
             WireReader in = new WireReader(command, 1, command.length - 1);
             QueueFields.ref(in);
             return fairBytes(in.u16("item count"), 1);
@@ -118,7 +119,7 @@ public record Demand(Kind kind, long mostBytes) {
     }
 
     private static Demand ofQueue(byte[] bytes, int largestItemBytes) {
-        if (QueueOps.PUSH.begins(bytes)) {
+        if (PushOps.PUSH.begins(bytes)) {
             // The most frequent command is not decoded twice.
             return addition(bytes.length);
         }

@@ -11,9 +11,11 @@ import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsOps;
+import org.ftqueue.wire.queue.TransactionOps;
 
 /** Lets workers take items and give them back while the heap is full, without the reasons and names that would take memory. */
 public final class FailureReasons {
@@ -23,12 +25,12 @@ public final class FailureReasons {
     public static Envelope without(Envelope request) {
         byte[] bytes = request.command();
         if (request.machine() != Machine.QUEUE
-                || !(QueueOps.GIVE_BACK.begins(bytes)
+                || !(DeliveryOps.GIVE_BACK.begins(bytes)
                         || JobOps.ACK_WITH.begins(bytes)
                         || JobOps.CHECKPOINT.begins(bytes)
-                        || QueueOps.TAKE_ITEMS.begins(bytes)
+                        || DeliveryOps.TAKE_ITEMS.begins(bytes)
                         || SqsOps.RECEIVE.begins(bytes)
-                        || QueueOps.TRANSACTION.begins(bytes))) {
+                        || TransactionOps.TRANSACTION.begins(bytes))) {
             return request;
         }
         List<QueueCommand> steps;
@@ -46,8 +48,8 @@ public final class FailureReasons {
             return request;
         }
         List<QueueCommand> bare = steps.stream().map(FailureReasons::without).toList();
-        return request.withCommand(
-                QueueOps.encode(QueueOps.TRANSACTION.begins(bytes) ? new QueueCommand.Transaction(bare) : bare.get(0)));
+        return request.withCommand(QueueOps.encode(
+                TransactionOps.TRANSACTION.begins(bytes) ? new QueueCommand.Transaction(bare) : bare.get(0)));
     }
 
     private static QueueCommand without(QueueCommand step) {

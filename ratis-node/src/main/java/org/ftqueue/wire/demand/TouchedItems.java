@@ -6,7 +6,9 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.Growth;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Counts the items that a request may touch, judged by its bytes alone. A few bytes can take 10,000 items. */
@@ -26,9 +28,9 @@ public final class TouchedItems {
             return 1;
         }
         try {
-            if (QueueOps.PUSH.begins(bytes)) {
+            if (PushOps.PUSH.begins(bytes)) {
                 return bytes.length < SHORT_PUSH_BYTES ? 1 : ofPush(new WireReader(bytes, 1, bytes.length - 1));
-            } else if (QueueOps.ACK.begins(bytes)
+            } else if (DeliveryOps.ACK.begins(bytes)
                     || bytes.length > MOST_DECODED_BYTES
                     || QueueOps.find(bytes) == null) {
                 return 1;

@@ -36,6 +36,7 @@ import org.ftqueue.grpc.v1.PushJobsRequest;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.PushTable;
 import org.ftqueue.wire.queue.QueueOps;
@@ -191,7 +192,7 @@ class OptionTablesTest {
         after.restore(new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray())));
         Reading.Later reading =
                 (Reading.Later) after.read(Position.NONE, QueueOps.encode(new QueueCommand.Query.Describe(JOBS)));
-        return QueueOps.DESCRIBE
+        return ManagementOps.DESCRIBE
                 .decodeReply(((Outcome.Applied) reading.evaluation().get()).reply())
                 .settings();
     }

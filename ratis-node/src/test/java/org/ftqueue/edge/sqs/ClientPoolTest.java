@@ -35,6 +35,8 @@ import org.ftqueue.env.EventThread;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.wire.queue.ManagementOps;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsOps;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,7 +124,8 @@ class ClientPoolTest {
 
         assertThat(soon(pushed)).isInstanceOf(Outcome.Applied.class);
         Outcome size = soon(pool.backend(ADMIN).query(new QueueCommand.Query.Size(EMPTY)));
-        assertThat(QueueOps.SIZE.decodeReply(((Outcome.Applied) size).reply())).isEqualTo(1);
+        assertThat(ManagementOps.SIZE.decodeReply(((Outcome.Applied) size).reply()))
+                .isEqualTo(1);
     }
 
     @Test
@@ -159,7 +162,7 @@ class ClientPoolTest {
 
     @Test
     void aSendThatWaitsForSpaceDelaysNoOtherCommand() {
-        node.beforeTheLog = envelope -> QueueOps.PUSH.begins(envelope.command())
+        node.beforeTheLog = envelope -> PushOps.PUSH.begins(envelope.command())
                 ? Optional.of(Outcome.rejected(Reason.BUSY, "spilling"))
                 : Optional.empty();
 

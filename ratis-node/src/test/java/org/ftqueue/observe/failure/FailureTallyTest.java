@@ -1,12 +1,12 @@
 package org.ftqueue.observe.failure;
 
-import org.ftqueue.api.Checkpoints;
 import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Optional;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -39,7 +39,12 @@ class FailureTallyTest {
                 empty(),
                 Attributes.NONE,
                 body.length,
-                body, Optional.empty(), Optional.empty(), Optional.empty(), Checkpoints.NONE, false);
+                body,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Checkpoints.NONE,
+                false);
     }
 
     @Test

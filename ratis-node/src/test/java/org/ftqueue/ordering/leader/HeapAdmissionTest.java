@@ -36,7 +36,7 @@ import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.Rig;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,7 +138,7 @@ class HeapAdmissionTest extends HeapAdmissionRig {
                 new QueueCommand.TakeItems(new QueueCommand.Take(List.of(JOBS), 500, MINUTE_MILLIS), "w".repeat(128));
         List<Integer> nameLengths = new ArrayList<>();
         for (int i = 0; i < pushes; i++) {
-            QueuedItem item = QueueOps.TAKE_ITEMS
+            QueuedItem item = DeliveryOps.TAKE_ITEMS
                     .decodeReply(((Outcome.Applied) client.send(take)).reply())
                     .get(0)
                     .item();

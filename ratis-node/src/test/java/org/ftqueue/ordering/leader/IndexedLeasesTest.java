@@ -14,7 +14,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.Rig;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +44,7 @@ class IndexedLeasesTest extends HeapAdmissionRig {
     void workersThatAcknowledgeGetAllItems() {
         Set<Long> acknowledged = new TreeSet<>();
         for (int batch = 0; batch < ITEMS / BATCH; batch++) {
-            for (LeasedItem item : QueueOps.TAKE.decodeReply(((Outcome.Applied) takeBatch()).reply())) {
+            for (LeasedItem item : DeliveryOps.TAKE.decodeReply(((Outcome.Applied) takeBatch()).reply())) {
                 assertThat(client.send(new QueueCommand.Acknowledge(item.lease())))
                         .isInstanceOf(Outcome.Applied.class);
                 acknowledged.add(item.lease().item());

@@ -46,6 +46,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.ftqueue.wire.queue.SqsOps;
@@ -271,7 +272,7 @@ class CheckpointRulesTest extends LongJobScenario {
         queue.take(30).forEach(item -> save(item.lease(), "a", json(60_000)));
         after(HOUR_MILLIS);
 
-        assertThat(read(QueueOps.ITEMS, new Query.Items(JOBS, ItemFilter.ALL, Optional.empty(), 30, 0))
+        assertThat(read(ItemOps.ITEMS, new Query.Items(JOBS, ItemFilter.ALL, Optional.empty(), 30, 0))
                         .items())
                 .hasSize(17);
         assertThat(ItemCodec.decodeTaken(queue.apply(new TakeItems(new Take(List.of(JOBS), 30, 1), ""))))

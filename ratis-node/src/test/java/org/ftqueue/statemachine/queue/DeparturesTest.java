@@ -1,7 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Fairness;
-import org.ftqueue.api.QueueOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
 
@@ -17,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.Label;
@@ -24,6 +23,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.Rig;
@@ -121,7 +121,10 @@ class DeparturesTest {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 Optional.empty(),
-                OptionalInt.empty(), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE));
+                OptionalInt.empty(),
+                OptionalLong.empty(),
+                Fairness.Change.NONE,
+                QueueOptions.Change.NONE));
         queue.apply(new SqsCommands.SqsSetQueue(
                 Label.of("jobs"),
                 "",

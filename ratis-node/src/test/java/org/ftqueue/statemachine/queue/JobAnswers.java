@@ -212,6 +212,7 @@ record JobAnswers(QueueModel model, Set<String> seen) {
                 batch.leftMillis(),
                 batch.timedOut(),
                 batch.followUp(),
-                batch.failure().substring(batch.failure().lastIndexOf('(') + 1).replace(")", ""), "");
+                batch.failure().substring(batch.failure().lastIndexOf('(') + 1).replace(")", ""),
+                "");
     }
 }

@@ -50,7 +50,9 @@ import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.params.provider.Arguments;
@@ -129,7 +131,7 @@ abstract class JobScenario {
     }
 
     QueueDetails details(QueueRef ref) {
-        return read(QueueOps.DESCRIBE, new Query.Describe(ref));
+        return read(ManagementOps.DESCRIBE, new Query.Describe(ref));
     }
 
     BatchInfo show() {
@@ -140,7 +142,7 @@ abstract class JobScenario {
         List<QueuedItem> all = new ArrayList<>();
         Optional<ItemPage.Cursor> from = Optional.empty();
         do {
-            ItemPage page = read(QueueOps.ITEMS, new Query.Items(ref, filter, from, 2, 100));
+            ItemPage page = read(ItemOps.ITEMS, new Query.Items(ref, filter, from, 2, 100));
             all.addAll(page.items());
             from = page.next();
         } while (from.isPresent());

@@ -193,6 +193,7 @@ final class ModelBatches {
                 batch.isRunning() ? TimeUnit.NANOSECONDS.toMillis(batch.dueNanos - state.nowNanos) : 0,
                 batch.timedOut,
                 batch.followUp,
-                batch.failure, "");
+                batch.failure,
+                "");
     }
 }

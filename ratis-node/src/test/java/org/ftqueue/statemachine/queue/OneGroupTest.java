@@ -31,7 +31,7 @@ import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.wire.queue.GroupCodec;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,7 +174,7 @@ class OneGroupTest extends FairScenario {
         queue.countAnew();
 
         ItemPage page =
-                read(QueueOps.ITEMS, new Query.Items(JOBS, ItemFilter.ALL.inGroup(ACME), Optional.empty(), 100, 9));
+                read(ItemOps.ITEMS, new Query.Items(JOBS, ItemFilter.ALL.inGroup(ACME), Optional.empty(), 100, 9));
         assertThat(page.items()).hasSize(3);
         assertThat(page.next()).isEmpty();
         assertThat(queue.chunks.readBytes).hasValue(0);

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Fairness;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -384,7 +384,10 @@ public final class RandomCommands {
                 limit(20),
                 limit(200),
                 sometimes(oneOf(RATES)),
-                random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)), OptionalLong.empty(), Fairness.Change.NONE, QueueOptions.Change.NONE);
+                random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)),
+                OptionalLong.empty(),
+                Fairness.Change.NONE,
+                QueueOptions.Change.NONE);
     }
 
     private QueueCommand scheduling() {

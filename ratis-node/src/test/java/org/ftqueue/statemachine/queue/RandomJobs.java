@@ -120,7 +120,16 @@ final class RandomJobs {
     private QueueCommand schedule() {
         PushOptions drawn = commands.taggedOptions();
         PushOptions options = new PushOptions(
-                0, Optional.empty(), 0, drawn.attributes(), Optional.empty(), drawn.ttlMillis(), drawn.group(), Optional.empty(), false, Optional.empty());
+                0,
+                Optional.empty(),
+                0,
+                drawn.attributes(),
+                Optional.empty(),
+                drawn.ttlMillis(),
+                drawn.group(),
+                Optional.empty(),
+                false,
+                Optional.empty());
         ScheduleDefinition schedule = new ScheduleDefinition(
                 "s" + random.nextInt(2), new Timetable.Every(1_000), commands.label(), Item.of(7), options);
         return new QueueCommand.AddSchedule(random.nextBoolean() ? schedule.unique() : schedule, random.nextBoolean());
@@ -207,7 +216,9 @@ final class RandomJobs {
     ItemFilter varied(ItemFilter filter) {
         ItemFilter other =
                 commands.oneOf(List.of(filter, filter, filter, filter.in(ItemState.DONE), filter.retrying()));
-        return random.nextInt(10) == 0 ? new ItemFilter(other.state(), other.match(), other.id(), true, Optional.empty()) : other;
+        return random.nextInt(10) == 0
+                ? new ItemFilter(other.state(), other.match(), other.id(), true, Optional.empty())
+                : other;
     }
 
     /** Returns the pushes among the steps of a command. */

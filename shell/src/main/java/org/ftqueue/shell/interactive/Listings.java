@@ -27,8 +27,8 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.render.Visible;
 import org.ftqueue.wire.queue.GroupOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.QueueOps;
 
 /** Queues, items and chat accounts as the connected node has them: good enough to complete a word. */
 final class Listings {
@@ -70,7 +70,7 @@ final class Listings {
             ItemPage page;
             do {
                 var query = new Query.Items(queue, ItemFilter.ALL.in(state), from, ITEMS_OF_A_STATE, NOTE_BYTES);
-                page = QueueOps.ITEMS.decodeReply(
+                page = ItemOps.ITEMS.decodeReply(
                         applied(client.read(query), Math.max(0, deadlineNanos - System.nanoTime()))
                                 .reply());
                 for (QueuedItem item : page.items()) {

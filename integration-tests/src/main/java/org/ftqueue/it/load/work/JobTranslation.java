@@ -53,7 +53,8 @@ import org.ftqueue.it.check.work.WorkOperation.Checkpoint;
 import org.ftqueue.it.check.work.WorkOperation.Transaction;
 import org.ftqueue.wire.queue.GroupOps;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
+import org.ftqueue.wire.queue.TransactionOps;
 
 /** The part of {@link WorkTranslation} for batches, unique keys, results, tenants and checkpoints. */
 final class JobTranslation {
@@ -182,7 +183,7 @@ final class JobTranslation {
                     .findFirst()
                     .orElse(Result.Fields.NONE);
         }
-        QueueOutcomes outcomes = QueueOps.DESCRIBE.decodeReply(reply).outcomes();
+        QueueOutcomes outcomes = ManagementOps.DESCRIBE.decodeReply(reply).outcomes();
         return Result.Fields.NONE
                 .with("acknowledged", outcomes.acknowledged())
                 .with("cancelled", outcomes.cancelled())
@@ -202,7 +203,7 @@ final class JobTranslation {
     /** Returns how many results the applied operation has stored. */
     static long keptResults(WorkOperation operation, byte[] reply) {
         if (operation instanceof Transaction transaction) {
-            List<byte[]> replies = QueueOps.TRANSACTION.decodeReply(reply);
+            List<byte[]> replies = TransactionOps.TRANSACTION.decodeReply(reply);
             return IntStream.range(0, replies.size())
                     .mapToLong(i -> keptResults(transaction.operations().get(i), replies.get(i)))
                     .sum();

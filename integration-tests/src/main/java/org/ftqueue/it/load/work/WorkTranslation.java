@@ -18,9 +18,10 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.WorkOperation;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.GroupCodec;
 import org.ftqueue.wire.queue.ItemOps;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** Between the operations of a history and what the client library takes and gives. */
@@ -112,7 +113,7 @@ final class WorkTranslation {
         if (operation instanceof WorkOperation.Take take) {
             return new Result.Given(deliveries(take, reply));
         } else if (operation instanceof WorkOperation.Push push && push.forIds()) {
-            Pushed pushed = QueueOps.PUSH_FOR_IDS.decodeReply(reply);
+            Pushed pushed = PushOps.PUSH_FOR_IDS.decodeReply(reply);
             return pushed.ids().isEmpty()
                     ? new Result.Number(pushed.ready())
                     : new Result.Stored(pushed.ready(), pushed.ids());
@@ -128,9 +129,9 @@ final class WorkTranslation {
         } else if (operation instanceof JobOperation.RepairJob) {
             return new Result.Number(Collections.frequency(ItemOps.REPAIR.decodeReply(reply), Repair.Verdict.CHANGED));
         } else if (operation instanceof WorkOperation.ById) {
-            return new Result.Found(QueueOps.DELETE.decodeReply(reply));
+            return new Result.Found(ItemOps.DELETE.decodeReply(reply));
         } else if (operation instanceof WorkOperation.ListItems) {
-            return new Result.Listed(QueueOps.ITEMS.decodeReply(reply).items().stream()
+            return new Result.Listed(ItemOps.ITEMS.decodeReply(reply).items().stream()
                     .map(item -> new Result.Row(item.id(), value(item.body()), item.state()))
                     .toList());
         } else if (operation instanceof JobOperation.Show show) {
@@ -141,7 +142,7 @@ final class WorkTranslation {
 
     private static List<Result.Delivery> deliveries(WorkOperation.Take take, byte[] reply) {
         if (take.forIds()) {
-            return QueueOps.TAKE_ITEMS.decodeReply(reply).stream()
+            return DeliveryOps.TAKE_ITEMS.decodeReply(reply).stream()
                     .map(taken -> new Result.Delivery(
                             taken.lease(),
                             value(taken.item().body()),

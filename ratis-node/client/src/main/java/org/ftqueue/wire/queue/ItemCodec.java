@@ -293,7 +293,7 @@ public final class ItemCodec {
         return at + part.length;
     }
 
-    /** Decodes the reply of {@link QueueOps#TAKE_ITEMS}: a lease before each item. */
+    /** Decodes the reply of {@link DeliveryOps#TAKE_ITEMS}: a lease before each item. */
     public static List<TakenItem> decodeTaken(byte[] reply) {
         return new WireReader(reply)
                 .whole(
@@ -328,7 +328,7 @@ public final class ItemCodec {
                 : Optional.empty();
     }
 
-    /** Decodes the reply of {@link QueueOps#ITEMS}: a cursor, then the items. */
+    /** Decodes the reply of {@link ItemOps#ITEMS}: a cursor, then the items. */
     public static ItemPage decodePage(byte[] reply) {
         return new WireReader(reply).whole("page", in -> {
             Optional<ItemPage.Cursor> next = cursor(in);
@@ -339,7 +339,7 @@ public final class ItemCodec {
     // ---- small replies
 
     /**
-     * Returns the reply of {@link QueueOps#PUSH_FOR_IDS}. The ids of one push are consecutive.
+     * Returns the reply of {@link PushOps#PUSH_FOR_IDS}. The ids of one push are consecutive.
      *
      * @param first the id of the first item; empty if none was stored
      */
@@ -365,7 +365,7 @@ public final class ItemCodec {
         });
     }
 
-    /** Returns the reply of {@link QueueOps#GIVE_BACK}. */
+    /** Returns the reply of {@link DeliveryOps#GIVE_BACK}. */
     public static byte[] givenBack(GivenBack result) {
         return QueueFields.optionalLabel(new WireWriter(32), result.deadLetters())
                 .u64(result.delayMillis())
@@ -378,7 +378,7 @@ public final class ItemCodec {
                 .whole("result", in -> new GivenBack(QueueFields.optionalLabel(in), in.i64("delay")));
     }
 
-    /** Returns the reply of {@link QueueOps#DELETE} and {@link QueueOps#RETRY}: for each id a state, or none if it was not found. */
+    /** Returns the reply of {@link ItemOps#DELETE} and {@link ItemOps#RETRY}: for each id a state, or none if it was not found. */
     public static byte[] states(List<Optional<ItemState>> states) {
         WireWriter out = new WireWriter(QueueReplies.BEFORE_ELEMENTS + states.size()).u16(states.size());
         states.forEach(state -> out.u8(state.map(ItemState::code).orElse(NOT_FOUND)));

@@ -1,44 +1,10 @@
 package org.ftqueue.wire.queue;
 
 import java.util.List;
-import java.util.Optional;
-import org.ftqueue.api.GivenBack;
-import org.ftqueue.api.ItemPage;
-import org.ftqueue.api.ItemState;
-import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueCommand.Acknowledge;
-import org.ftqueue.api.QueueCommand.Configure;
-import org.ftqueue.api.QueueCommand.Create;
-import org.ftqueue.api.QueueCommand.DeleteItems;
-import org.ftqueue.api.QueueCommand.Destroy;
-import org.ftqueue.api.QueueCommand.Extend;
-import org.ftqueue.api.QueueCommand.ForgetKey;
-import org.ftqueue.api.QueueCommand.GiveBack;
-import org.ftqueue.api.QueueCommand.Move;
-import org.ftqueue.api.QueueCommand.Pause;
-import org.ftqueue.api.QueueCommand.Pop;
-import org.ftqueue.api.QueueCommand.Purge;
-import org.ftqueue.api.QueueCommand.Push;
-import org.ftqueue.api.QueueCommand.PushForIds;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.QueueCommand.Reject;
-import org.ftqueue.api.QueueCommand.Release;
-import org.ftqueue.api.QueueCommand.Resume;
-import org.ftqueue.api.QueueCommand.RetryItems;
-import org.ftqueue.api.QueueCommand.SetLimits;
-import org.ftqueue.api.QueueCommand.SetOptions;
-import org.ftqueue.api.QueueCommand.SkipLost;
-import org.ftqueue.api.QueueCommand.Take;
-import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.QueueCommand.Transaction;
-import org.ftqueue.api.QueueDetails;
-import org.ftqueue.api.QueueLimits;
-import org.ftqueue.api.QueuePage;
-import org.ftqueue.api.ScheduleInfo;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.jspecify.annotations.Nullable;
@@ -49,53 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueOps {
     private static final List<Op<?, ?>> ALL = OpIndex.all();
-
-    // Released names of rows. A new row has its name only in the table of its subject.
-
-    public static final Op<Create, Long> CREATE = ManagementOps.CREATE;
-    public static final Op<Destroy, Long> DESTROY = ManagementOps.DESTROY;
-    public static final Op<Purge, Long> PURGE = ManagementOps.PURGE;
-    public static final Op<SetLimits, Void> SET_LIMITS = ManagementOps.SET_LIMITS;
-    public static final Op<SetOptions, Void> SET_OPTIONS = ManagementOps.SET_OPTIONS;
-    public static final Op<Pause, Long> PAUSE = ManagementOps.PAUSE;
-    public static final Op<Resume, Long> RESUME = ManagementOps.RESUME;
-    public static final Op<SkipLost, Long> SKIP_LOST = ManagementOps.SKIP_LOST;
-    public static final Op<Configure, Void> CONFIGURE = ManagementOps.CONFIGURE;
-    public static final Op<Query.Id, Long> ID = ManagementOps.ID;
-    public static final Op<Query.Size, Long> SIZE = ManagementOps.SIZE;
-    public static final Op<Query.ListQueues, QueuePage> LIST = ManagementOps.LIST;
-    public static final Op<Query.Limits, QueueLimits> LIMITS = ManagementOps.LIMITS;
-    public static final Op<Query.ListDetails, QueueDetails.Page> LIST_DETAILS = ManagementOps.LIST_DETAILS;
-    public static final Op<Query.Details, QueueDetails> DETAILS = ManagementOps.DETAILS;
-    public static final Op<Query.DescribeAll, QueueDetails.Page> DESCRIBE_ALL = ManagementOps.DESCRIBE_ALL;
-    public static final Op<Query.Describe, QueueDetails> DESCRIBE = ManagementOps.DESCRIBE;
-
-    public static final Op<Push, Long> PUSH = PushOps.PUSH;
-    public static final Op<Push, Long> PUSH_WITH = PushOps.PUSH_WITH;
-    public static final Op<Push, Long> PUSH_TAGGED = PushOps.PUSH_TAGGED;
-    public static final Op<PushForIds, Pushed> PUSH_FOR_IDS = PushOps.PUSH_FOR_IDS;
-    public static final Op<ForgetKey, Long> FORGET_KEY = PushOps.FORGET_KEY;
-
-    public static final Op<Pop, List<byte[]>> POP = DeliveryOps.POP;
-    public static final Op<Take, List<LeasedItem>> TAKE = DeliveryOps.TAKE;
-    public static final Op<Acknowledge, Void> ACK = DeliveryOps.ACK;
-    public static final Op<Release, Void> RELEASE = DeliveryOps.RELEASE;
-    public static final Op<Extend, Void> EXTEND = DeliveryOps.EXTEND;
-    public static final Op<Reject, Void> REJECT = DeliveryOps.REJECT;
-    public static final Op<TakeItems, List<TakenItem>> TAKE_ITEMS = DeliveryOps.TAKE_ITEMS;
-    public static final Op<GiveBack, GivenBack> GIVE_BACK = DeliveryOps.GIVE_BACK;
-    public static final Op<Query.Top, List<byte[]>> TOP = DeliveryOps.TOP;
-
-    public static final Op<Move, Long> MOVE = ItemOps.MOVE;
-    public static final Op<DeleteItems, List<Optional<ItemState>>> DELETE = ItemOps.DELETE;
-    public static final Op<RetryItems, List<Optional<ItemState>>> RETRY = ItemOps.RETRY;
-    public static final Op<Query.Items, ItemPage> ITEMS = ItemOps.ITEMS;
-
-    public static final Op<QueueCommand.AddSchedule, Long> ADD_SCHEDULE = ScheduleOps.ADD_SCHEDULE;
-    public static final Op<QueueCommand.RemoveSchedule, Void> REMOVE_SCHEDULE = ScheduleOps.REMOVE_SCHEDULE;
-    public static final Op<Query.ListSchedules, ScheduleInfo.Page> LIST_SCHEDULES = ScheduleOps.LIST_SCHEDULES;
-
-    public static final Op<Transaction, List<byte[]>> TRANSACTION = TransactionOps.TRANSACTION;
 
     private QueueOps() {}
 

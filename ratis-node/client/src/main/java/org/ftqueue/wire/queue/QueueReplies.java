@@ -213,7 +213,7 @@ public final class QueueReplies {
         return decodePage(reply, QueueReplies::details);
     }
 
-    /** Returns the reply of {@link QueueOps#DESCRIBE}: the details, then the settings. */
+    /** Returns the reply of {@link ManagementOps#DESCRIBE}: the details, then the settings. */
     public static byte[] description(QueueDetails details) {
         return description(new WireWriter(128), details).toByteArray();
     }
@@ -223,7 +223,7 @@ public final class QueueReplies {
         return new WireReader(reply).whole("queue", QueueReplies::description);
     }
 
-    /** Returns the reply of {@link QueueOps#DESCRIBE_ALL}. */
+    /** Returns the reply of {@link ManagementOps#DESCRIBE_ALL}. */
     public static byte[] descriptions(QueueDetails.Page page) {
         return page(page, QueueReplies::description);
     }

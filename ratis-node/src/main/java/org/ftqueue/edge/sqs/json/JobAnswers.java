@@ -17,8 +17,8 @@ import org.ftqueue.edge.http.HttpBody;
 import org.ftqueue.edge.http.HttpResponse;
 import org.ftqueue.edge.http.JsonText;
 import org.ftqueue.records.JsonValues;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsOps;
 
 /** Writes the answers of the JSON API. Each method throws a {@link JsonError} for an outcome that was not applied. Thread-safe. */
@@ -53,7 +53,7 @@ public final class JobAnswers {
     /** Returns the JSON of {@code ftq queue cancel}. The caller has no session, and so no request id. */
     public static HttpResponse cancelled(Outcome outcome, ItemId id) {
         Outcome.Applied applied = JsonError.unlessApplied(outcome, true);
-        ItemState was = QueueOps.DELETE
+        ItemState was = ItemOps.DELETE
                 .decodeReply(applied.reply())
                 .get(0)
                 .orElseThrow(() -> JsonError.of(

@@ -8,7 +8,7 @@ import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Threshold;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.jspecify.annotations.Nullable;
 
 /** Refuses to make a queue fair if the heap could not hold its items afterwards. Unlike other requests, this one can fill a heap alone. */
@@ -23,7 +23,7 @@ record ConversionAdmission(StateMemory state) {
     EntryAdmission.@Nullable Refuse objection(Pressure pressure, Envelope request) {
         if (request.kind() != Envelope.Kind.COMMAND
                 || request.machine() != Machine.QUEUE
-                || !QueueOps.CONFIGURE.begins(request.command())) {
+                || !ManagementOps.CONFIGURE.begins(request.command())) {
             return null;
         }
         for (Claim claim : state.claims(request)) {

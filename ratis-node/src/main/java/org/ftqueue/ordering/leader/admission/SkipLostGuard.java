@@ -15,7 +15,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.SearchResult;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 
 /**
  * Lets {@code skip-lost} into the log only when every member has just looked for the chunk in vain. A stall records one failed read,
@@ -121,7 +121,7 @@ public final class SkipLostGuard implements EntryAdmission.Source {
         public Decision decide(Envelope request) {
             if (request.kind() == Envelope.Kind.COMMAND
                     && request.machine() == Machine.QUEUE
-                    && QueueOps.SKIP_LOST.begins(request.command())) {
+                    && ManagementOps.SKIP_LOST.begins(request.command())) {
                 if (openEntries.get() > 0) {
                     return DEFER;
                 }

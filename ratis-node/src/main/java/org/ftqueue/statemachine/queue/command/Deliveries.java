@@ -30,10 +30,10 @@ import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.Op;
-import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Items that are given out until their work is done. Leased, delayed and released are one thing: an item that is not ready before a
@@ -60,7 +60,7 @@ public final class Deliveries {
     public List<Handler<?>> handlers() {
         return List.of(
                 settlement(
-                        QueueOps.ACK,
+                        DeliveryOps.ACK,
                         (ack, queue, item, stampNanos) -> done.acknowledge(queue, item, Optional.empty(), stampNanos)),
                 new Handler<>(
                         JobOps.ACK_WITH,
@@ -71,19 +71,19 @@ public final class Deliveries {
                         Deliveries::needsTake,
                         (call, ack) -> acknowledge(ack.lease(), Optional.empty(), call.stampNanos())),
                 new Handler<>(
-                        QueueOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
+                        DeliveryOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
                 settlement(
-                        QueueOps.RELEASE,
+                        DeliveryOps.RELEASE,
                         (release, queue, item, stampNanos) -> giveBack(
                                 new GiveBack(release.lease(), GiveBack.How.RELEASE, release.delayMillis(), ""),
                                 queue,
                                 item,
                                 stampNanos)),
                 settlement(
-                        QueueOps.REJECT,
+                        DeliveryOps.REJECT,
                         (reject, queue, item, stampNanos) -> giveBack(
                                 new GiveBack(reject.lease(), GiveBack.How.REJECT, 0, ""), queue, item, stampNanos)),
-                new Handler<>(QueueOps.GIVE_BACK, this::lacking, (call, back) -> giveBack(call, back)));
+                new Handler<>(DeliveryOps.GIVE_BACK, this::lacking, (call, back) -> giveBack(call, back)));
     }
 
     // ---- time

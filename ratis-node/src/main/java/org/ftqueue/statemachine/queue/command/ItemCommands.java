@@ -31,8 +31,8 @@ import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the commands that name items by their ids: delete, cancel, retry and {@link Repairs}. */
@@ -48,8 +48,8 @@ public final class ItemCommands {
     public List<Handler<?>> handlers() {
         return List.of(
                 new Repairs(queues, this).handler(),
-                new Handler<>(QueueOps.DELETE, this::lacking, (call, delete) -> delete(delete)),
-                new Handler<>(QueueOps.RETRY, this::lacking, (call, retry) -> retry(call.stampNanos(), retry, false)),
+                new Handler<>(ItemOps.DELETE, this::lacking, (call, delete) -> delete(delete)),
+                new Handler<>(ItemOps.RETRY, this::lacking, (call, retry) -> retry(call.stampNanos(), retry, false)),
                 new Handler<>(
                         JobOps.RETRY_FROM_START,
                         (access, retry) -> lacking(access, plain(retry)),

@@ -15,7 +15,7 @@ import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the command that gives up a chunk which no node has. */
@@ -28,7 +28,7 @@ public final class LostChunks {
     }
 
     public List<Handler<?>> handlers() {
-        return List.of(new Handler<>(QueueOps.SKIP_LOST, this::lacking, (call, skip) -> skip(skip.queue())));
+        return List.of(new Handler<>(ManagementOps.SKIP_LOST, this::lacking, (call, skip) -> skip(skip.queue())));
     }
 
     /** Returns whether the body of an item of the queue is in the chunk. Passes over its parts. */

@@ -23,7 +23,6 @@ import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.wire.queue.ManagementOps;
-import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
 
@@ -44,27 +43,28 @@ public final class Management {
 
     private List<Handler<?>> ofQueues() {
         return List.of(
-                new Handler<>(QueueOps.CREATE, this::lacking, (call, create) -> create(create.label())),
+                new Handler<>(ManagementOps.CREATE, this::lacking, (call, create) -> create(create.label())),
                 new Handler<>(
-                        QueueOps.DESTROY,
+                        ManagementOps.DESTROY,
                         (access, destroy) -> access.needs(Right.MANAGE, destroy.queue()),
                         (call, destroy) -> destroy(destroy)),
                 new Handler<>(
-                        QueueOps.PURGE,
+                        ManagementOps.PURGE,
                         (access, purge) -> access.needs(Right.MANAGE, purge.queue()),
                         (call, purge) -> purge(purge.queue())),
-                new Handler<>(QueueOps.SET_OPTIONS, this::lacking, (call, set) -> setOptions(set)),
+                new Handler<>(ManagementOps.SET_OPTIONS, this::lacking, (call, set) -> setOptions(set)),
                 new Handler<>(
-                        QueueOps.CONFIGURE, this::lacking, (call, change) -> configure(change, call.stampNanos())),
+                        ManagementOps.CONFIGURE, this::lacking, (call, change) -> configure(change, call.stampNanos())),
                 new Handler<>(
-                        QueueOps.PAUSE,
+                        ManagementOps.PAUSE,
                         (access, pause) -> access.needs(Right.MANAGE, pause.queue()),
                         (call, pause) -> setPaused(pause.queue(), true)),
                 new Handler<>(
-                        QueueOps.RESUME,
+                        ManagementOps.RESUME,
                         (access, resume) -> access.needs(Right.MANAGE, resume.queue()),
                         (call, resume) -> setPaused(resume.queue(), false)),
-                new Handler<>(QueueOps.SET_LIMITS, (access, set) -> access.needsAdmin(), (call, set) -> setLimits(set)),
+                new Handler<>(
+                        ManagementOps.SET_LIMITS, (access, set) -> access.needsAdmin(), (call, set) -> setLimits(set)),
                 new Handler<>(
                         ManagementOps.CHANGE_LIMITS,
                         (access, change) -> access.needsAdmin(),

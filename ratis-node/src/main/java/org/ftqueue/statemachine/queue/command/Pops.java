@@ -17,7 +17,8 @@ import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.ItemOps;
 
 /** Handles the operations on the first ready items of a queue that leave no lease: pop, move and top. */
 public final class Pops {
@@ -34,16 +35,18 @@ public final class Pops {
     public List<Handler<?>> handlers() {
         return List.of(
                 new Handler<>(
-                        QueueOps.POP,
+                        DeliveryOps.POP,
                         (access, pop) -> access.needs(Right.TAKE, pop.queue()),
                         (call, pop) -> pop(call.stampNanos(), pop)),
                 new Handler<>(
-                        QueueOps.MOVE,
+                        ItemOps.MOVE,
                         (access, move) -> QueueAccess.both(
                                 access.needs(Right.TAKE, move.from()), access.needs(Right.PUSH, move.to())),
                         (call, move) -> move(call.stampNanos(), move)),
                 new Handler<>(
-                        QueueOps.TOP, (access, top) -> access.needs(Right.READ, top.queue()), (call, top) -> top(top)));
+                        DeliveryOps.TOP,
+                        (access, top) -> access.needs(Right.READ, top.queue()),
+                        (call, top) -> top(top)));
     }
 
     private Result pop(long stampNanos, Pop pop) {

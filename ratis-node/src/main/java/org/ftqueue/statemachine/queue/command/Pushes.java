@@ -30,7 +30,7 @@ import org.ftqueue.statemachine.queue.store.SqsTenants;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.statemachine.queue.store.Ties;
 import org.ftqueue.wire.queue.ItemCodec;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.SqsItemFields;
 import org.jspecify.annotations.Nullable;
 
@@ -62,15 +62,15 @@ public final class Pushes {
         Handler.Rule<Push> rule = (access, push) -> access.needs(Right.PUSH, push.queue());
         Handler.Effect<Push> effect = (call, push) -> push(call, push, NO_LARGE_ATTRIBUTES, false);
         return List.of(
-                new Handler<>(QueueOps.PUSH, rule, this::pushPlain),
-                new Handler<>(QueueOps.PUSH_WITH, rule, effect),
-                new Handler<>(QueueOps.PUSH_TAGGED, rule, effect),
+                new Handler<>(PushOps.PUSH, rule, this::pushPlain),
+                new Handler<>(PushOps.PUSH_WITH, rule, effect),
+                new Handler<>(PushOps.PUSH_TAGGED, rule, effect),
                 new Handler<>(
-                        QueueOps.PUSH_FOR_IDS,
+                        PushOps.PUSH_FOR_IDS,
                         (access, push) -> rule.lacking(access, push.push()),
                         (call, push) -> push(call, push.push(), NO_LARGE_ATTRIBUTES, true)),
                 new Handler<>(
-                        QueueOps.FORGET_KEY,
+                        PushOps.FORGET_KEY,
                         (access, forget) -> access.needs(Right.PUSH, forget.queue()),
                         this::forget));
     }

@@ -33,7 +33,7 @@ import org.ftqueue.statemachine.queue.state.BytesByQueue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.ScheduleOps;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -66,9 +66,9 @@ public final class ScheduledPushes {
 
     public List<Handler<?>> handlers() {
         return List.of(
-                new Handler<>(QueueOps.ADD_SCHEDULE, this::lacking, this::add),
+                new Handler<>(ScheduleOps.ADD_SCHEDULE, this::lacking, this::add),
                 new Handler<>(
-                        QueueOps.REMOVE_SCHEDULE,
+                        ScheduleOps.REMOVE_SCHEDULE,
                         (access, remove) -> lackingToManage(access, remove.name()),
                         (call, remove) -> remove(remove)),
                 new Handler<>(
@@ -217,7 +217,7 @@ public final class ScheduledPushes {
             put(schedule.after(step, Optional.of(new ScheduleInfo.Run(due, Optional.empty(), failure))));
             return Result.number(schedule.isFailing() ? 0 : refusal.reason().code());
         }
-        Pushed pushed = QueueOps.PUSH_FOR_IDS.decodeReply(((Result.Bytes) result).bytes());
+        Pushed pushed = PushOps.PUSH_FOR_IDS.decodeReply(((Result.Bytes) result).bytes());
         ScheduleInfo.Run run =
                 new ScheduleInfo.Run(due, Optional.of(pushed.ids().get(0)), "");
         put(schedule.after(step, pushed.ready() == QueueCommand.STORED_BEFORE ? Optional.empty() : Optional.of(run)));

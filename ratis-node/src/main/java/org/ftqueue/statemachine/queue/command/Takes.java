@@ -25,8 +25,8 @@ import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.ItemCodec;
-import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +42,9 @@ public final class Takes {
 
     public List<Handler<?>> handlers() {
         return List.of(
-                new Handler<>(QueueOps.TAKE, Takes::lacking, (call, take) -> take(call, take, "", new Bodies())),
+                new Handler<>(DeliveryOps.TAKE, Takes::lacking, (call, take) -> take(call, take, "", new Bodies())),
                 new Handler<>(
-                        QueueOps.TAKE_ITEMS,
+                        DeliveryOps.TAKE_ITEMS,
                         (access, take) -> lacking(access, take.take()),
                         (call, take) -> take(call, take.take(), take.worker(), new Records(call.stampNanos()))));
     }

@@ -10,7 +10,7 @@ import org.ftqueue.api.RejectionDetail.RefusedStep;
 import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
 import org.ftqueue.statemachine.queue.delivery.TransactionWants;
 import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.TransactionOps;
 
 /** Handles transactions: applies all steps, or none and answers the first rejection. */
 public final class Transactions {
@@ -35,7 +35,7 @@ public final class Transactions {
     public List<Handler<?>> handlers() {
         List<Handler<?>> all = new ArrayList<>(GuardedSteps.handlers(queues));
         all.add(new Handler<>(
-                QueueOps.TRANSACTION,
+                TransactionOps.TRANSACTION,
                 (access, transaction) -> access.each(
                         transaction.operations(),
                         (same, step) -> handlers.of(step).lacking(same, step)),

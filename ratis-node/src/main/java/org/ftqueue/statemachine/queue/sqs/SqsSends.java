@@ -184,7 +184,10 @@ public final class SqsSends {
                 sender.isEmpty() ? message.attributes() : message.attributes().with(SqsCommands.SENDER, sender),
                 Optional.empty(),
                 0,
-                queue.ordersGroups() ? message.group() : message.group().or(() -> groupIdOf(message)), Optional.empty(), false, Optional.empty());
+                queue.ordersGroups() ? message.group() : message.group().or(() -> groupIdOf(message)),
+                Optional.empty(),
+                false,
+                Optional.empty());
         Result result = pushes.pushMessage(call, QueueRef.of(queue.id()), message, options);
         return result instanceof Result.Rejected ? failed(Status.QUEUE_FULL) : done(queue, queue.pushed() - 1);
     }

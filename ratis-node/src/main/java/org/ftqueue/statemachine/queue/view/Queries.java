@@ -29,9 +29,11 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.wire.queue.BatchCodec;
 import org.ftqueue.wire.queue.GroupCodec;
 import org.ftqueue.wire.queue.GroupOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.wire.queue.ScheduleOps;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the queries about queues. Listings need no right: they omit the queues that the caller may not read. */
@@ -62,23 +64,23 @@ public final class Queries {
     public List<Handler<?>> handlers() {
         return List.of(
                 new Handler<>(
-                        QueueOps.ID,
+                        ManagementOps.ID,
                         (access, id) -> access.needsAny(QueueRef.of(id.label())),
                         (call, id) -> id(id.label())),
                 new Handler<>(
-                        QueueOps.SIZE,
+                        ManagementOps.SIZE,
                         (access, size) -> access.needsTakeOrRead(size.queue()),
                         (call, size) -> size(size.queue())),
                 new Handler<>(
-                        QueueOps.DETAILS,
+                        ManagementOps.DETAILS,
                         (access, show) -> access.needs(Right.READ, show.queue()),
                         (call, show) -> details(call, show.queue(), QueueReplies::details)),
                 new Handler<>(
-                        QueueOps.DESCRIBE,
+                        ManagementOps.DESCRIBE,
                         (access, show) -> access.needs(Right.READ, show.queue()),
                         (call, show) -> details(call, show.queue(), QueueReplies::description)),
-                new Handler<>(QueueOps.DESCRIBE_ALL, (access, list) -> null, this::describeAll),
-                new Handler<>(QueueOps.ITEMS, this::lacking, this::items),
+                new Handler<>(ManagementOps.DESCRIBE_ALL, (access, list) -> null, this::describeAll),
+                new Handler<>(ItemOps.ITEMS, this::lacking, this::items),
                 new Handler<>(
                         JobOps.STATUS,
                         (access, status) -> access.needs(Right.READ, status.queue()),
@@ -93,11 +95,11 @@ public final class Queries {
                         GroupOps.LIST_GROUPS,
                         (access, list) -> access.needs(Right.READ, list.queue()),
                         (call, list) -> listGroups(list)),
-                new Handler<>(QueueOps.LIST, (access, list) -> null, this::list),
-                new Handler<>(QueueOps.LIST_DETAILS, (access, list) -> null, this::listDetails),
-                new Handler<>(QueueOps.LIST_SCHEDULES, (access, list) -> null, this::listSchedules),
+                new Handler<>(ManagementOps.LIST, (access, list) -> null, this::list),
+                new Handler<>(ManagementOps.LIST_DETAILS, (access, list) -> null, this::listDetails),
+                new Handler<>(ScheduleOps.LIST_SCHEDULES, (access, list) -> null, this::listSchedules),
                 new Handler<>(
-                        QueueOps.LIMITS,
+                        ManagementOps.LIMITS,
                         (access, limits) -> null,
                         (call, limits) -> new Result.Bytes(QueueReplies.limitsReply(queues.limits()))));
     }

@@ -28,6 +28,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.Ignored;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -271,7 +272,7 @@ class SqsActionsTest implements SqsBackend {
     @Test
     void otherClientsAreToldWhichAttributesTheyLack() {
         ask("SendMessage", withAttributes(20_000, "trace"));
-        ItemPage page = QueueOps.ITEMS.decodeReply(Call.reply(query(new QueueCommand.Query.Items(
+        ItemPage page = ItemOps.ITEMS.decodeReply(Call.reply(query(new QueueCommand.Query.Items(
                         QueueRef.of(1), ItemFilter.ALL.matching("small"), Optional.empty(), 1, 10))
                 .join()));
         assertThat(page.items().get(0).attributes().values())

@@ -19,7 +19,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 
 /**
  * Warns of stuck queues, failing schedules, blocked batches, full groups and orphaned dead letters, and reports outcomes. It sees what the caller may
@@ -79,7 +79,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
     private static Optional<QueueDetails> described(QueueDetails listed, FtqClient client) {
         Query query = new Query.Describe(QueueRef.of(listed.summary().id()));
         return client.read(query).join().outcome() instanceof Outcome.Applied applied
-                ? Optional.of(QueueOps.DESCRIBE.decodeReply(applied.reply()))
+                ? Optional.of(ManagementOps.DESCRIBE.decodeReply(applied.reply()))
                 : Optional.empty();
     }
 

@@ -18,7 +18,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.wire.queue.GroupOps;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -75,7 +75,7 @@ final class GroupList extends ShellCommand implements DashedWords {
     /** A full group delivers as usual, so no column shows it. */
     private void remarkOnFullGroups(GroupInfo.Page page, Invocation shell) {
         Operations.Done done = new Operations(shell).readNow(new Query.Describe(QueueRef.of(Label.of(label))));
-        long most = QueueOps.DESCRIBE
+        long most = ManagementOps.DESCRIBE
                 .decodeReply(done.applied().reply())
                 .settings()
                 .fairness()

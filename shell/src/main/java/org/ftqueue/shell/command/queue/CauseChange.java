@@ -25,7 +25,6 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Progress;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.wire.queue.ItemOps;
-import org.ftqueue.wire.queue.QueueOps;
 
 /** Retries or deletes the jobs that a {@link FailureScan} has counted for one cause, page by page. Used once; blocks. */
 final class CauseChange {
@@ -131,7 +130,7 @@ final class CauseChange {
                 .changeAnew(action.command().apply(queue, ids))
                 .applied()
                 .reply();
-        changed += QueueOps.RETRY.decodeReply(reply).stream()
+        changed += ItemOps.RETRY.decodeReply(reply).stream()
                 .flatMap(Optional::stream)
                 .filter(action.changes()::contains)
                 .count();

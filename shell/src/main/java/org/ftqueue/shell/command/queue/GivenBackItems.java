@@ -14,7 +14,7 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.text.Durations;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 
 /** Sends the releases or rejections of one command, and says what became of their items. For one thread. */
 final class GivenBackItems {
@@ -34,7 +34,7 @@ final class GivenBackItems {
      */
     Operations.Done send(QueueCommand.GiveBack giveBack, boolean first) {
         Operations.Done done = first ? operations.change(giveBack) : operations.changeAnew(giveBack);
-        GivenBack back = QueueOps.GIVE_BACK.decodeReply(done.applied().reply());
+        GivenBack back = DeliveryOps.GIVE_BACK.decodeReply(done.applied().reply());
         items.put(giveBack.lease(), back);
         remark(giveBack, back);
         return done;

@@ -13,7 +13,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.wire.SuggestedCommand;
 import org.ftqueue.wire.queue.GroupOps;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ItemOps;
 
 /** Finds how its group holds back one ready job. The diagnosis of the queue can miss that, since the other groups may be working. */
 record GroupWait(QueuedItem item, Label group, Operations operations) {
@@ -51,7 +51,7 @@ record GroupWait(QueuedItem item, Label group, Operations operations) {
                 .map(state -> ItemFilter.ALL.in(state).inGroup(group))
                 .flatMap(filter ->
                         read(new Query.Items(QueueRef.of(item.queue()), filter, Optional.empty(), 1, 0)).stream())
-                .flatMap(reply -> QueueOps.ITEMS.decodeReply(reply).items().stream())
+                .flatMap(reply -> ItemOps.ITEMS.decodeReply(reply).items().stream())
                 .filter(other -> other.id().queueId() == item.id().queueId()
                         && other.id().number() < item.id().number())
                 .findFirst()

@@ -22,7 +22,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Table;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ItemOps;
 
 /** Deletes, cancels or retries the items that a command names, in as many requests as that takes, and keeps the state that each had. */
 final class ItemChanges {
@@ -77,7 +77,7 @@ final class ItemChanges {
         Operations.Done done =
                 states.isEmpty() ? operations.change(command.apply(ids)) : operations.changeAnew(command.apply(ids));
         List<Optional<ItemState>> before =
-                QueueOps.DELETE.decodeReply(done.applied().reply());
+                ItemOps.DELETE.decodeReply(done.applied().reply());
         for (int i = 0; i < ids.size(); i++) {
             states.put(ids.get(i), before.get(i));
         }

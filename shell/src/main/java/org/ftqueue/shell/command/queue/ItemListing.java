@@ -13,7 +13,7 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ItemOps;
 
 /** Reads items page by page, and holds one page at a time. For one thread; its methods block. */
 final class ItemListing {
@@ -54,7 +54,7 @@ final class ItemListing {
             var query = new Query.Items(queue, filter, from, count, bodyBytes);
             Operations.Done done = read.apply(query);
             position = done.position();
-            ItemPage page = QueueOps.ITEMS.decodeReply(done.applied().reply());
+            ItemPage page = ItemOps.ITEMS.decodeReply(done.applied().reply());
             List<QueuedItem> items = page.items().stream().filter(wanted).toList();
             if (items.size() > left) {
                 more = true;

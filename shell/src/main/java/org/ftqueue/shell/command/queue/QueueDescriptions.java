@@ -9,7 +9,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 
 /** Reads queues with their settings. All methods block. */
 public final class QueueDescriptions {
@@ -21,7 +21,7 @@ public final class QueueDescriptions {
     /** Reads one queue; {@code read} runs a query. */
     static Described describe(QueueRef queue, Function<Query, Operations.Done> read) {
         Operations.Done done = read.apply(new Query.Describe(queue));
-        return new Described(QueueOps.DESCRIBE.decodeReply(done.applied().reply()), done);
+        return new Described(ManagementOps.DESCRIBE.decodeReply(done.applied().reply()), done);
     }
 
     /** Dead letters are ready items of the queue that has them, and unless they are orphaned, only the options of other queues tell of them. */
@@ -40,7 +40,7 @@ public final class QueueDescriptions {
         while (page == null || page.more()) {
             var query =
                     new Query.DescribeAll(new Query.ListQueues("*", page == null ? 0 : page.lastId(), Query.MAX_PAGE));
-            page = QueueOps.DESCRIBE_ALL.decodeReply(
+            page = ManagementOps.DESCRIBE_ALL.decodeReply(
                     operations.readNow(query).applied().reply());
             all.addAll(page.queues());
         }

@@ -12,7 +12,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.SettingTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,7 +68,7 @@ final class QueueList extends ShellCommand {
             int afterId = page.lastId();
             var query = Invocation.checked(() -> new Query.ListQueues(glob, afterId, Query.MAX_PAGE));
             done = operations.read(new Query.DescribeAll(query), read.stale());
-            page = QueueOps.DESCRIBE_ALL.decodeReply(done.applied().reply());
+            page = ManagementOps.DESCRIBE_ALL.decodeReply(done.applied().reply());
             queues.addAll(page.queues());
         } while (page.more());
         List<List<Cell>> rows = queues.stream().map(QueueList::detailedCells).toList();

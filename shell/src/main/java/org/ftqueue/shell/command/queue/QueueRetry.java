@@ -27,7 +27,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ItemOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -179,7 +179,7 @@ final class QueueRetry extends ShellCommand implements DashedWords {
             var done = operations.changeAnew(request(queue, ids));
             last = Optional.of(done);
             List<Optional<ItemState>> before =
-                    QueueOps.RETRY.decodeReply(done.applied().reply());
+                    ItemOps.RETRY.decodeReply(done.applied().reply());
             count += Collections.frequency(before, Optional.of(ItemState.DEAD));
             withoutOrigin += Collections.frequency(before, Optional.of(ItemState.READY));
         }

@@ -15,7 +15,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.DeliveryOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,7 +82,8 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 queues,
                 operations,
                 () -> wait.take(named, operations, shell.options().requestId().isPresent()));
-        List<TakenItem> records = QueueOps.TAKE_ITEMS.decodeReply(done.applied().reply());
+        List<TakenItem> records =
+                DeliveryOps.TAKE_ITEMS.decodeReply(done.applied().reply());
         boolean grouped = records.stream().anyMatch(each -> each.item().group().isPresent());
         boolean resumed =
                 records.stream().anyMatch(each -> !each.item().checkpoints().isEmpty());

@@ -14,7 +14,7 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 
 /** One run of {@code ftq queue resume --all}. */
 final class ResumeAll {
@@ -46,7 +46,7 @@ final class ResumeAll {
         QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
         while (page.more()) {
             var query = new Query.DescribeAll(new Query.ListQueues("*", page.lastId(), Query.MAX_PAGE));
-            page = QueueOps.DESCRIBE_ALL.decodeReply(
+            page = ManagementOps.DESCRIBE_ALL.decodeReply(
                     work.operations().readNow(query).applied().reply());
             for (QueueDetails queue : page.queues()) {
                 int id = queue.summary().id();

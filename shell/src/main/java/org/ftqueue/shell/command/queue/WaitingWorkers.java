@@ -7,7 +7,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 
 /** Guards {@code queue destroy}. A healthy queue is usually empty, and its workers exit when it is gone. */
 final class WaitingWorkers {
@@ -42,7 +42,7 @@ final class WaitingWorkers {
                 : new ListQueues(((QueueRef.ByLabel) queue).label().toString().replaceAll("[*?\\\\]", "\\\\$0"), 0, 1);
         try {
             byte[] reply = operations.readNow(new ListDetails(one)).applied().reply();
-            return QueueOps.LIST_DETAILS.decodeReply(reply).queues().stream()
+            return ManagementOps.LIST_DETAILS.decodeReply(reply).queues().stream()
                     .filter(found -> !(queue instanceof QueueRef.ById byId)
                             || found.summary().id() == byId.id())
                     .filter(found -> withItems || found.summary().size() + found.leased() + found.delayed() == 0)

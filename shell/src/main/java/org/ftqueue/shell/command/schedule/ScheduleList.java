@@ -25,7 +25,7 @@ import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.text.Durations;
 import org.ftqueue.text.ShellWord;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ScheduleOps;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -87,7 +87,7 @@ final class ScheduleList extends ShellCommand {
             ListSchedules query = next.orElseThrow();
             done = operations.read(query, false);
             ScheduleInfo.Page page =
-                    QueueOps.LIST_SCHEDULES.decodeReply(done.applied().reply());
+                    ScheduleOps.LIST_SCHEDULES.decodeReply(done.applied().reply());
             all.addAll(page.schedules());
             next = page.next();
         } while (next.isPresent());

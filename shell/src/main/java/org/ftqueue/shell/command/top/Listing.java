@@ -12,7 +12,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 
 /**
  * Lists queues a bounded number at a time and goes on where it stopped, so that a look at a hundred thousand of them
@@ -62,7 +62,7 @@ final class Listing implements AutoCloseable {
     private ListedQueues ask() throws InterruptedException, ExecutionException, TimeoutException {
         Query.ListQueues page = new Query.ListQueues("*", afterId, Query.MAX_PAGE);
         if (ask(new Query.DescribeAll(page)) instanceof Outcome.Applied applied) {
-            return ListedQueues.of(QueueOps.DESCRIBE_ALL.decodeReply(applied.reply()));
+            return ListedQueues.of(ManagementOps.DESCRIBE_ALL.decodeReply(applied.reply()));
         }
         throw new TimeoutException("no page");
     }

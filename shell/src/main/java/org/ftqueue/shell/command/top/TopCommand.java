@@ -13,7 +13,7 @@ import org.ftqueue.shell.interactive.Terminals;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.ManagementOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -91,8 +91,9 @@ public final class TopCommand extends ShellCommand {
     private static void requireListing(Invocation shell) {
         if (shell.view()
                 .leader()
-                .filter(leader ->
-                        QueueOps.DESCRIBE_ALL.level().isAbove(leader.levels().cluster()))
+                .filter(leader -> ManagementOps.DESCRIBE_ALL
+                        .level()
+                        .isAbove(leader.levels().cluster()))
                 .isPresent()) {
             new Operations(shell).readNow(new Query.DescribeAll(new Query.ListQueues("*", 0, 1)));
         }

@@ -31,7 +31,8 @@ class BatchColumnsTest {
                 1,
                 false,
                 Optional.empty(),
-                "", "");
+                "",
+                "");
         assertThat(BatchColumns.bar(batch)).isEqualTo(bar);
     }
 }

@@ -23,7 +23,18 @@ class JobsCheckTest {
     private static List<Finding> examine(int count, BatchInfo.State state) {
         Label name = Label.of("payroll\033[2J\n");
         BatchInfo batch = new BatchInfo(
-                name, state, 0, 1, 0, name, Optional.empty(), 0, false, Optional.empty(), "queue 'payroll' is full", "");
+                name,
+                state,
+                0,
+                1,
+                0,
+                name,
+                Optional.empty(),
+                0,
+                false,
+                Optional.empty(),
+                "queue 'payroll' is full",
+                "");
         return new JobsCheck(
                         () -> new JobsCheck.Jobs(List.of(), Collections.nCopies(count, batch), List.of(), List.of()))
                 .examine();

@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.queue;
 
-import org.ftqueue.api.Checkpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -45,7 +45,9 @@ class ItemOutputTest {
                 body,
                 Optional.of(Label.of(text.substring(0, Math.min(text.length(), 40)) + ".")),
                 Optional.of(NOW).filter(at -> state == ItemState.DONE),
-                Optional.of(body).filter(result -> state == ItemState.DONE), Checkpoints.NONE, false);
+                Optional.of(body).filter(result -> state == ItemState.DONE),
+                Checkpoints.NONE,
+                false);
     }
 
     private static QueuedItem item(ItemState state, String text) {
