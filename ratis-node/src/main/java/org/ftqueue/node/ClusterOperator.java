@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
-import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -19,6 +18,7 @@ import org.ftqueue.edge.binary.BinaryServer;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.ordering.raft.GroupChanges;
+import org.ftqueue.ordering.raft.MemberSteps;
 import org.ftqueue.wire.StatusCodec;
 
 /** Carries out what operators want of this node, or of the cluster while this node leads. Any thread. */

@@ -123,14 +123,6 @@ public enum Reason {
         return this == BUSY || this == NO_LEADER || this == STOPPING || this == WINDOW_FULL;
     }
 
-    /**
-     * Returns whether a well-formed request gets this reason from a cluster whose level is too low for it. A leader that knows the
-     * request says {@link #NOT_YET}, and one of an earlier version {@link #MALFORMED}.
-     */
-    public boolean mayMeanLowerLevel() {
-        return this == NOT_YET || this == MALFORMED;
-    }
-
     /** Returns the reason with this code, if this version knows it; never {@link #UNKNOWN}. */
     public static Optional<Reason> ofCode(int code) {
         for (Reason reason : values()) {

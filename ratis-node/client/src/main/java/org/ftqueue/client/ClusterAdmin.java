@@ -18,7 +18,6 @@ import org.ftqueue.api.CopyProgress;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
-import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
@@ -133,7 +132,7 @@ public final class ClusterAdmin {
 
     /**
      * Lets one node go, or join, or both, if nobody has changed the members since {@code before}. Returns when that is
-     * effective. Both take {@linkplain MemberSteps two steps}; after an interruption, the same call makes the second.
+     * effective. Both take two steps; after an interruption, the same call makes the second.
      *
      * @param force also if too few of the nodes that are left answer
      * @throws RejectedException       nothing was changed, for this reason; or only the first step, which the message then says

@@ -44,8 +44,7 @@ public final class MemberProbe {
     /**
      * Asks for the digests that the member took at the number of a {@link FtqClient#digest}.
      *
-     * @return empty while the member has none; fails with {@link UnavailableException} if the member does not answer in time,
-     *     as members before 0.9.0 never do
+     * @return empty while the member has none; fails with {@link UnavailableException} if the member does not answer in time
      */
     public static CompletableFuture<Optional<Digest>> digest(NodeAddress member, long number, Duration timeout) {
         return ask(

@@ -56,13 +56,13 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
         return declared;
     }
 
-    /** As {@link #declare(Label)}, but accepts a queue that cannot become fair before its workers have shrunk or emptied it. */
+    /** As {@link #declare(Label)}, but accepts a queue that cannot become fair before its workers have shrunk it. */
     void declareForUse(Label queue) {
         List<FtqQueue> declared = declareWithoutGroups(queue);
         try {
             declared.forEach(each -> each.configureGroups(client));
         } catch (RejectedException e) {
-            if (e.reason() != Reason.QUEUE_NOT_EMPTY && e.reason() != Reason.NO_SPACE) {
+            if (e.reason() != Reason.NO_SPACE) {
                 throw e;
             }
         }

@@ -85,7 +85,7 @@ public final class FtqQueue {
 
     /**
      * Lets groups take turns, so that the backlog of one tenant delays no other. Needs a cluster at level 5. A queue that has items
-     * becomes fair at once. If the heap cannot hold its backlog, or the cluster is below level 6, that is tried again:
+     * becomes fair at once. If the heap cannot hold its backlog, that is tried again:
      * until then its workers run, and the health indicator is down.
      */
     public FtqQueue fair() {

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Member;
-import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;

@@ -88,9 +88,7 @@ public final class Operations {
 
     /** A numbered request: a new one, or the one that {@code --request-id} asks about. */
     public Done change(QueueCommand command) {
-        tookItems |= command instanceof QueueCommand.Pop
-                || command instanceof QueueCommand.Take
-                || command instanceof QueueCommand.TakeItems;
+        tookItems |= command instanceof QueueCommand.Pop || command instanceof QueueCommand.TakeItems;
         Optional<RequestId> asked = shell.options().requestId();
         if (asked.isPresent()) {
             return askAgain(() -> client.ask(asked.get(), command));
@@ -131,9 +129,7 @@ public final class Operations {
         if (command instanceof QueueCommand.TakeItems takeItems) {
             return awaitChange(() -> client.takeWaiting(takeItems, wait));
         }
-        return awaitChange(() -> command instanceof QueueCommand.Take take
-                ? client.takeWaiting(take, wait)
-                : client.popWaiting((QueueCommand.Pop) command, wait));
+        return awaitChange(() -> client.popWaiting((QueueCommand.Pop) command, wait));
     }
 
     /**

@@ -13,7 +13,7 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Visible;
 
-/** Shows the diagnosis that a node has made of a queue. A node before 0.9.0 makes none. */
+/** Shows the diagnosis that a node has made of a queue. */
 final class DiagnosisOutput {
     private DiagnosisOutput() {}
 

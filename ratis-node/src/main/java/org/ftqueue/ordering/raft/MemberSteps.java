@@ -1,9 +1,14 @@
-package org.ftqueue.api;
+package org.ftqueue.ordering.raft;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ftqueue.api.ClusterChange;
+import org.ftqueue.api.Member;
+import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.api.Outcome;
 
 /**
  * Splits a change of members into steps that each add or remove one node, so that any majority before a step overlaps any majority
