@@ -1,10 +1,12 @@
 package org.ftqueue.client;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.StatusCodec;
 
 /**
@@ -41,23 +43,24 @@ final class LevelWait {
         }
         if (!asking) {
             asking = true;
-            loop.whenAnswered(
-                    client.status()
-                            .thenApplyAsync(
-                                    answer -> answer, client.dispatcher().thread()),
-                    this::answered);
+            ask(client.status(), applied -> note(StatusCodec.decodeStatus(applied.reply())));
         }
         return false;
     }
 
-    private void answered(Answer answer) {
+    private void ask(CompletableFuture<Answer> request, Consumer<Outcome.Applied> then) {
+        loop.whenAnswered(
+                request.thenApplyAsync(answer -> answer, client.dispatcher().thread()),
+                answer -> answered(answer, then));
+    }
+
+    private void answered(Answer answer, Consumer<Outcome.Applied> then) {
         if (loop.isStopped()) {
             return;
         }
         Outcome outcome = answer.outcome();
         if (outcome instanceof Outcome.Applied applied) {
-            trouble.accept(Optional.empty());
-            note(StatusCodec.decodeStatus(applied.reply()));
+            then.accept(applied);
         } else if (client.dispatcher().isClosed()
                 || (outcome instanceof Outcome.Rejected refusal
                         && !refusal.reason().passing())) {
@@ -75,11 +78,16 @@ final class LevelWait {
         Level level = status.levels().cluster();
         client.dispatcher().route().heardOf(level);
         if (level.isAtLeast(Level.NEWEST)) {
+            trouble.accept(Optional.empty());
             resume();
-        } else if (status.clusterId().isEmpty() || !status.state().equals("running")) {
-            // A node that has not applied its log does not know the level yet.
-            pause(PersistentRequest.PAUSE_MILLIS);
+        } else if (status.clusterId().isEmpty()
+                || status.leader().isEmpty()
+                || !status.state().equals("running")) {
+            // Such a node may never learn the level. A read makes the client move to one that serves, or reports the
+            // outage.
+            ask(client.read(new QueueCommand.Query.Limits()), applied -> pause(PersistentRequest.PAUSE_MILLIS));
         } else {
+            trouble.accept(Optional.empty());
             if (!told) {
                 told = true;
                 loop.tell(listener -> listener.leftInQueue("this worker needs level " + Level.NEWEST.number()

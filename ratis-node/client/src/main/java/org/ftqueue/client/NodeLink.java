@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.time.Duration;
 import java.util.Optional;
 import org.ftqueue.api.HostAndPort;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -266,8 +267,10 @@ final class NodeLink implements Connection.Handler {
             greeted |= frame instanceof NodeFrame.Leader;
             if (frame instanceof NodeFrame.Welcome welcome) {
                 levels = welcome.levels();
-                // It leaves with the first request.
-                send(new ClientFrame.WantDetails());
+                // It leaves with the first request. An older node would hang up, and a starting node could not name it.
+                if (levels.node().isAtLeast(Level.FOURTH)) {
+                    send(new ClientFrame.WantDetails());
+                }
             }
             listener.frame(frame);
         }

@@ -13,12 +13,16 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.NodeFrame;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A worker at a node whose cluster is below the newest level. */
 class LevelWaitTest {
+    private static final Outcome EMPTY =
+            Outcome.rejected(new Position(9, 0), Reason.QUEUE_EMPTY, "queue 'jobs' is empty");
+
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final AtomicInteger questions = new AtomicInteger();
     private FakeNode node;
@@ -26,8 +30,8 @@ class LevelWaitTest {
 
     @BeforeEach
     void start() throws IOException {
-        Outcome empty = Outcome.rejected(new Position(9, 0), Reason.QUEUE_EMPTY, "queue 'jobs' is empty");
-        node = new FakeNode(Optional.empty(), (count, request) -> Optional.of(empty));
+
+        node = new FakeNode(Optional.empty(), (count, request) -> Optional.of(EMPTY));
         node.beAtLevel(Level.SEVENTH);
         node.override(frame -> {
             if (frame instanceof ClientFrame.AskStatus) {
@@ -69,6 +73,24 @@ class LevelWaitTest {
                 .containsExactly(
                         "this worker needs level " + Level.NEWEST.number()
                                 + ", and the cluster is at level 7; it takes no job until 'ftq cluster upgrade' raises the level");
+    }
+
+    @Test
+    void itLeavesANodeThatIsCutOffBeforeItHasAppliedItsLog() throws IOException {
+        node.beInState("starting");
+        node.override(frame -> frame instanceof ClientFrame.Submit submit
+                ? Optional.of(
+                        new NodeFrame.Answer(submit.correlation(), Outcome.rejected(Reason.NO_LEADER, "no leader")))
+                : Optional.empty());
+        try (FakeNode serving = new FakeNode(Optional.empty(), (count, request) -> Optional.of(EMPTY))) {
+            client.abort();
+            client = FtqClient.connect(ClientOptions.of(List.of(node.address(), serving.address())));
+            Worker worker = client.work(WorkOptions.of("jobs").withUntilEmpty(), item -> {});
+
+            Awaitility.await().until(worker.ended()::isDone);
+            assertThat(worker.ended()).isCompleted();
+            assertThat(serving.received()).isNotEmpty();
+        }
     }
 
     @Test
