@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
 import org.ftqueue.edge.http.HttpBody;
 import org.ftqueue.edge.http.HttpRequest;
 import org.ftqueue.edge.sqs.action.SqsError;
@@ -57,36 +59,44 @@ final class QueryEncoding implements Encoding {
 
     @Override
     public HttpBody result(String action, Map<String, Object> result, String requestId) {
-        XmlWriter xml = new XmlWriter(action + "Response");
-        if (!WITHOUT_RESULT.contains(action)) {
-            write(xml, action, action + "Result", result);
-        }
-        xml.begin("ResponseMetadata");
-        xml.element("RequestId", requestId);
-        return xml.finish();
+        return XmlWriter.document(action + "Response", xml -> {
+            if (!WITHOUT_RESULT.contains(action)) {
+                write(xml, action, action + "Result", result);
+            }
+            xml.writeStartElement("ResponseMetadata");
+            XmlWriter.element(xml, "RequestId", requestId);
+        });
     }
 
-    private static void write(XmlWriter xml, String action, String name, Object value) {
+    private static void write(XMLStreamWriter xml, String action, String name, Object value) throws XMLStreamException {
         if (value instanceof Map<?, ?> structure) {
-            xml.begin(name);
-            structure.forEach((member, content) -> writeMember(xml, action, member.toString(), content));
-            xml.end();
+            xml.writeStartElement(name);
+            for (Map.Entry<?, ?> member : structure.entrySet()) {
+                writeMember(xml, action, member.getKey().toString(), member.getValue());
+            }
+            xml.writeEndElement();
         } else {
-            xml.element(name, value.toString());
+            XmlWriter.element(xml, name, value.toString());
         }
     }
 
     /** No member of an answer is itself a structure, so a map here has a user's keys, which are written as text. */
-    private static void writeMember(XmlWriter xml, String action, String name, Object value) {
+    private static void writeMember(XMLStreamWriter xml, String action, String name, Object value)
+            throws XMLStreamException {
         if (value instanceof List<?> elements) {
-            elements.forEach(element -> write(xml, action, elementName(action, name), element));
+            for (Object element : elements) {
+                write(xml, action, elementName(action, name), element);
+            }
         } else if (value instanceof Map<?, ?> entries) {
-            entries.forEach((key, content) -> {
-                xml.begin(elementName(action, name));
-                xml.element(name.equals("Tags") ? "Key" : "Name", key.toString());
-                write(xml, action, "Value", content);
-                xml.end();
-            });
+            for (Map.Entry<?, ?> entry : entries.entrySet()) {
+                xml.writeStartElement(elementName(action, name));
+                XmlWriter.element(
+                        xml,
+                        name.equals("Tags") ? "Key" : "Name",
+                        entry.getKey().toString());
+                write(xml, action, "Value", entry.getValue());
+                xml.writeEndElement();
+            }
         } else {
             write(xml, action, name, value);
         }
@@ -103,14 +113,14 @@ final class QueryEncoding implements Encoding {
 
     @Override
     public HttpBody error(SqsError error, String message, String requestId) {
-        XmlWriter xml = new XmlWriter("ErrorResponse");
-        xml.begin("Error");
-        xml.element("Type", error.isSenderFault() ? "Sender" : "Receiver");
-        xml.element("Code", error.code());
-        xml.element("Message", message);
-        xml.element("Detail", "");
-        xml.end();
-        xml.element("RequestId", requestId);
-        return xml.finish();
+        return XmlWriter.document("ErrorResponse", xml -> {
+            xml.writeStartElement("Error");
+            XmlWriter.element(xml, "Type", error.isSenderFault() ? "Sender" : "Receiver");
+            XmlWriter.element(xml, "Code", error.code());
+            XmlWriter.element(xml, "Message", message);
+            XmlWriter.element(xml, "Detail", "");
+            xml.writeEndElement();
+            XmlWriter.element(xml, "RequestId", requestId);
+        });
     }
 }

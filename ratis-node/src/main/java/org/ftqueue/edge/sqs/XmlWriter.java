@@ -1,76 +1,58 @@
 package org.ftqueue.edge.sqs;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
 import org.ftqueue.edge.http.HttpBody;
 
-/** Writes XML 1.0 as UTF-8. Names of elements are written as they are, so they must not come from a caller. Not thread-safe. */
+/** Writes XML 1.0 as UTF-8. Names of elements are written as they are, so they must not come from a caller. */
 final class XmlWriter {
-    private static final int FLUSH_CHARS = 8_192;
-    private static final int REPLACEMENT = 0xFFFD;
-
-    private final HttpBody body = new HttpBody();
-    private final StringBuilder pending = new StringBuilder(512);
-    private final ArrayDeque<String> open = new ArrayDeque<>();
-
-    /** Begins a document with this root element, in the namespace of SQS. */
-    XmlWriter(String root) {
-        pending.append("<?xml version=\"1.0\"?><")
-                .append(root)
-                .append(" xmlns=\"http://queue.amazonaws.com/doc/2012-11-05/\">");
-        open.push(root);
+    /** Writes the content of the root element. Elements that it leaves open are closed. */
+    interface Content {
+        void write(XMLStreamWriter xml) throws XMLStreamException;
     }
 
-    /** Opens an element. */
-    void begin(String name) {
-        pending.append('<').append(name).append('>');
-        open.push(name);
-    }
+    private XmlWriter() {}
 
-    /** Closes the innermost element. */
-    void end() {
-        pending.append("</").append(open.pop()).append('>');
+    /** Returns a document with this root element, in the namespace of SQS. */
+    static HttpBody document(String root, Content content) {
+        HttpBody body = new HttpBody();
+        try {
+            // A shared factory would keep its last document in the heap.
+            XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(body, "UTF-8");
+            xml.writeStartDocument();
+            xml.writeStartElement(root);
+            xml.writeDefaultNamespace("http://queue.amazonaws.com/doc/2012-11-05/");
+            content.write(xml);
+            xml.writeEndDocument();
+            xml.close();
+        } catch (XMLStreamException e) {
+            throw new IllegalStateException("cannot write " + root, e);
+        }
+        return body;
     }
 
     /** Writes an element with text. A character that XML cannot hold becomes U+FFFD. */
-    void element(String name, String text) {
-        begin(name);
-        int at = 0;
-        while (at < text.length()) {
+    static void element(XMLStreamWriter xml, String name, String text) throws XMLStreamException {
+        xml.writeStartElement(name);
+        int from = 0;
+        for (int at = 0; at < text.length(); ) {
             int character = text.codePointAt(at);
+            if (!survivesParsing(character)) {
+                xml.writeCharacters(text.substring(from, at));
+                xml.writeEntityRef(character == '\r' ? "#xD" : "#xFFFD");
+                from = at + 1;
+            }
             at += Character.charCount(character);
-            switch (character) {
-                case '<' -> pending.append("&lt;");
-                case '>' -> pending.append("&gt;");
-                case '&' -> pending.append("&amp;");
-                // A parser would read it as a line feed.
-                case '\r' -> pending.append("&#xD;");
-                default -> pending.appendCodePoint(isAllowed(character) ? character : REPLACEMENT);
-            }
-            if (pending.length() >= FLUSH_CHARS) {
-                flush();
-            }
         }
-        end();
+        xml.writeCharacters(text.substring(from));
+        xml.writeEndElement();
     }
 
-    private static boolean isAllowed(int character) {
+    /** The JDK writes the other characters unchanged. A parser would refuse them, or read a carriage return as a line feed. */
+    private static boolean survivesParsing(int character) {
         return character < Character.MIN_SURROGATE
                 ? character >= ' ' || character == '\t' || character == '\n'
                 : character > Character.MAX_SURROGATE && character != 0xFFFE && character != 0xFFFF;
-    }
-
-    private void flush() {
-        body.write(pending.toString().getBytes(StandardCharsets.UTF_8));
-        pending.setLength(0);
-    }
-
-    /** Closes all elements and returns the document. */
-    HttpBody finish() {
-        while (!open.isEmpty()) {
-            end();
-        }
-        flush();
-        return body;
     }
 }
