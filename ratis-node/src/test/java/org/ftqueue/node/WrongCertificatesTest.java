@@ -88,15 +88,9 @@ class WrongCertificatesTest {
         add("a certificate of a sister CA under the same root", client(WEB, "ann"));
         add("a certificate without its intermediate CA", TestCompany.withoutChain(client(OF_PARTNER, "ann")));
         add("an expired intermediate CA", client(PARTNER.intermediate(name("CN=Former"), EXPIRED), "ann"));
-        add(
-                "a web server's certificate, without clientAuth, where `tls.authority` is set",
-                issue(QUEUES, "CN=ann", VALID, SERVER_AUTH));
-        add(
-                "a node's name, without serverAuth, where `tls.authority` is set",
-                issue(QUEUES, "CN=n1,OU=nodes,O=test", VALID, CLIENT_AUTH));
-        add(
-                "a node's name, without clientAuth, where `tls.authority` is set",
-                issue(QUEUES, "CN=n1,OU=nodes,O=test", VALID, SERVER_AUTH));
+        add("a web server's certificate, without clientAuth", issue(QUEUES, "CN=ann", VALID, SERVER_AUTH));
+        add("a node's name, without serverAuth", issue(QUEUES, "CN=n1,OU=nodes,O=test", VALID, CLIENT_AUTH));
+        add("a node's name, without clientAuth", issue(QUEUES, "CN=n1,OU=nodes,O=test", VALID, SERVER_AUTH));
         add("a certificate without a CN", issue(QUEUES, "O=Company", VALID, CLIENT_AUTH));
         add("a certificate for another cluster", issue(QUEUES, "CN=ann,OU=clients,O=orders", VALID, CLIENT_AUTH));
         add("the certificate of a node that is not a member", TestCompany.node(QUEUES, "n4"));

@@ -226,21 +226,23 @@ class TlsFilesTest {
     }
 
     @Test
-    void aRootWithoutBasicConstraintsWorksAsInTheRelease() throws Exception {
+    void aRootWithoutBasicConstraintsIsRefusedWithTheRemedy() throws Exception {
         CertifiedKey root = TestCompany.rootThatIsNoCa();
-        CertifiedKey n1 = issue(root, "CN=n1,OU=nodes,O=test", TestCompany.SERVER_AUTH, CLIENT_AUTH);
-        Path file =
-                TestCompany.replace(directory.resolve("n1.pem"), TestCompany.keyOf(n1) + TestCompany.pem(n1.chain()));
-        Tls tls = node(TlsFiles.of(file));
-        CertifiedKey ben = issue(root, "CN=ben", CLIENT_AUTH);
-        assertThat(tls.judge(ben.chain().toArray(X509Certificate[]::new))).isEqualTo(Caller.client("ben"));
+        CertifiedKey n1 = issue(root, N1, SERVER_AUTH, CLIENT_AUTH);
+        Tls tls = node(TlsFiles.of(PemSource.text("n1", n1.pem())));
 
-        // Only the root is excused: a client is still no CA, and another root of that name is still a stranger.
-        for (CertifiedKey signing : List.of(ben, TestCompany.rootThatIsNoCa())) {
-            X509Certificate[] chain =
-                    issue(signing, "CN=ann", CLIENT_AUTH).chain().toArray(X509Certificate[]::new);
-            assertThatThrownBy(() -> tls.judge(chain)).isInstanceOf(CertificateException.class);
-        }
+        X509Certificate[] ben = issue(root, "CN=ben", CLIENT_AUTH).chain().toArray(X509Certificate[]::new);
+        assertThatThrownBy(() -> tls.judge(ben))
+                .hasMessageContaining(
+                        "'CN=Old root', which is not a CA; issue that again with basicConstraints CA:TRUE");
+        assertThat(warnings).singleElement().asString().contains("which is not a CA");
+    }
+
+    @Test
+    void aClientCannotIssueCertificates() throws Exception {
+        Tls tls = node(TestCompany.write(directory, TestCompany.node(QUEUES, "n1"), QUEUES));
+        X509Certificate[] chain = issue(ann, "CN=ben", CLIENT_AUTH).chain().toArray(X509Certificate[]::new);
+        assertThatThrownBy(() -> tls.judge(chain)).isInstanceOf(CertificateException.class);
     }
 
     @Test
@@ -257,36 +259,31 @@ class TlsFilesTest {
                 .hasMessageContaining("a chain of 11 certificates, and the limit is 10");
     }
 
-    /** As release 0.2.0 took them, from the template of a company's web servers. */
     @Test
-    void withoutAnAuthorityANodeNeedsNoClientAuth() throws Exception {
-        CertifiedKey webServer = issue(QUEUES, N1, VALID, SERVER_AUTH);
-        Tls tls = node(TlsFiles.of(PemSource.text("n1", webServer.pem())));
-        assertThat(tls.judge(webServer.chain().toArray(X509Certificate[]::new))).isEqualTo(Caller.node("n1"));
-        assertThat(warnings).isEmpty();
-
-        node(TestCompany.write(directory, webServer, QUEUES));
-        assertThat(warnings).singleElement().asString().contains("issued for another purpose");
+    void aNodeWarnsAtItsStartOfItsOwnMissingKeyUsage() throws Exception {
+        node(TlsFiles.of(
+                PemSource.text("n1", issue(QUEUES, N1, VALID, SERVER_AUTH).pem())));
+        assertThat(warnings).singleElement().asString().contains("another purpose", "serverAuth and clientAuth");
     }
 
-    /** Release 0.2.0 did not look at key usages. */
     @ParameterizedTest
-    @CsvSource({"CN=ann, " + SERVER_AUTH, "'CN=n2,OU=nodes,O=test', " + CLIENT_AUTH})
-    void aMissingKeyUsageIsAWarningUntilAnAuthorityIsSet(String subject, String usage) throws Exception {
+    @CsvSource({
+        "CN=ann, " + SERVER_AUTH,
+        "'CN=n2,OU=nodes,O=test', " + CLIENT_AUTH,
+        "'CN=n2,OU=nodes,O=test', " + SERVER_AUTH
+    })
+    void aMissingKeyUsageIsRefusedWithAndWithoutAnAuthority(String subject, String usage) throws Exception {
         CertifiedKey own = TestCompany.node(QUEUES, "n1");
         CertifiedKey other = issue(QUEUES, subject, VALID, usage);
         X509Certificate[] chain = other.chain().toArray(X509Certificate[]::new);
+        String fault = IdentityFile.read(TlsFiles.of(PemSource.text("other", other.pem())))
+                .chainFault()
+                .orElseThrow();
 
-        assertThat(node(TlsFiles.of(PemSource.text("n1", own.pem())))
-                        .judge(chain)
-                        .name())
-                .isIn("ann", "n2");
-        assertThat(warnings).singleElement().asString().contains("another purpose", "tls.authority is not set");
-        assertThat(IdentityFile.read(TlsFiles.of(PemSource.text("other", other.pem())))
-                        .chainWarning())
-                .contains(warnings.get(0));
-
-        Tls strict = node(TestCompany.write(directory, own, ROOT));
-        assertThatThrownBy(() -> strict.judge(chain)).hasMessageContaining("another purpose");
+        assertThat(fault).contains("another purpose", "it needs a new one with the key usages digitalSignature");
+        for (TlsFiles files :
+                List.of(TlsFiles.of(PemSource.text("n1", own.pem())), TestCompany.write(directory, own, ROOT))) {
+            assertThatThrownBy(() -> node(files).judge(chain)).hasMessage(fault);
+        }
     }
 }

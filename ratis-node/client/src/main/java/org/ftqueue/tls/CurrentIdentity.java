@@ -53,7 +53,7 @@ final class CurrentIdentity {
      *
      * @param peers    judges the other side in handshakes
      * @param notices  gets a line for each renewal, on any thread
-     * @param warnings gets a line for each refused renewal and each certificate that is only tolerated, on any thread
+     * @param warnings gets a line for each refused renewal, on any thread
      */
     CurrentIdentity(
             TlsFiles files, Reader reader, TrustManager peers, Consumer<String> notices, Consumer<String> warnings)
@@ -71,7 +71,7 @@ final class CurrentIdentity {
         IdentityFile identity = reader.read();
         try {
             SSLContext context = context(identity, peers);
-            Trust trust = new Trust(identity.authorities(), files.authority().isPresent(), new RareLines(warnings));
+            Trust trust = new Trust(identity.authorities());
             return new Loaded(identity, trust, context, new ConcurrentHashMap<>());
         } catch (GeneralSecurityException e) {
             throw new IOException(files + " cannot be used for TLS: " + e.getMessage(), e);

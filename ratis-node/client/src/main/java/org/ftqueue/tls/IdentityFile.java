@@ -9,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -93,19 +92,11 @@ public record IdentityFile(PrivateKey key, List<X509Certificate> chain, List<X50
         return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
     }
 
-    /** Returns why the chain does not lead to a trusted CA; empty if all is right or it has expired. */
+    /** Returns why the chain does not lead to a trusted CA, or lacks a key usage; empty if all is right or it has expired. */
     public Optional<String> chainFault() {
         return Trust.dateFault(chain.subList(0, 1)).isPresent()
                 ? Optional.empty()
-                : new Trust(authorities, false, warning -> {}).fault(chain);
-    }
-
-    /** Returns why the chain is accepted only without {@code tls.authority}, such as a missing key usage; else empty. */
-    public Optional<String> chainWarning() {
-        List<String> warnings = new ArrayList<>();
-        return new Trust(authorities, false, warnings::add).fault(chain).isPresent()
-                ? Optional.empty()
-                : warnings.stream().findFirst();
+                : new Trust(authorities).fault(chain);
     }
 
     /** That of the node or client itself; without one, that of an authority. */

@@ -2,13 +2,10 @@ package org.ftqueue.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilderException;
-import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXBuilderParameters;
-import java.security.cert.PKIXParameters;
 import java.security.cert.PKIXReason;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.TrustManagerFactory;
@@ -26,8 +22,7 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * Checks certificate chains against trust anchors, with the JDK's PKIX trust manager (RFC 5280). A client's certificate must
- * allow TLS client authentication, a node's TLS server authentication. Where the CAs are not named by {@code tls.authority}, which
- * release 0.2.0 did not have, a chain that that release accepted passes with a warning. Thread-safe.
+ * allow TLS client authentication, a node's also TLS server authentication. Thread-safe.
  */
 final class Trust {
     private static final int MAX_REMEMBERED = 1_000;
@@ -39,24 +34,16 @@ final class Trust {
     /** The key exchange that the JDK names for TLS 1.3. It requires the key usage digitalSignature. */
     private static final String KEY_EXCHANGE = "UNKNOWN";
 
+    private static final int KEY_CERT_SIGN = 5;
+
     private final List<X509Certificate> anchors;
-    private final boolean strict;
-    private final Consumer<String> warnings;
 
     /** Chains that passed. To check signatures takes as long as the rest of a handshake. */
     private final Set<List<X509Certificate>> passed = ConcurrentHashMap.newKeySet();
 
-    /**
-     * Creates the check.
-     *
-     * @param anchors  at least one; they need not be self-signed
-     * @param strict   whether all key usages are required; a node's certificate must then also allow client authentication
-     * @param warnings gets a line for a chain that passes only because the check is not strict, on any thread
-     */
-    Trust(List<X509Certificate> anchors, boolean strict, Consumer<String> warnings) {
+    /** Creates the check with at least one anchor. They need not be self-signed. */
+    Trust(List<X509Certificate> anchors) {
         this.anchors = anchors;
-        this.strict = strict;
-        this.warnings = warnings;
     }
 
     /** Returns one line that says why the chain, which begins with the holder's certificate, is refused; empty if it is valid. */
@@ -117,42 +104,32 @@ final class Trust {
             if (node) {
                 pkix.checkServerTrusted(path, KEY_EXCHANGE);
             }
-            if (!node || strict) {
-                pkix.checkClientTrusted(path, KEY_EXCHANGE);
-            }
+            pkix.checkClientTrusted(path, KEY_EXCHANGE);
             return Optional.empty();
         } catch (CertificateException e) {
             Throwable cause = e.getCause();
-            String fault = cause == null
-                    ? usageFault(chain, node, e)
-                    : dateFault(chain, now).orElseGet(() -> issuerFault(chain, cause));
-            if (strict || !isValidPath(chain, now)) {
-                return Optional.of(fault);
-            }
-            warnings.accept(fault + "; it is accepted only while tls.authority is not set");
-            return Optional.empty();
+            return anchorFault(chain)
+                    .or(() -> cause == null
+                            ? Optional.of(usageFault(chain, node, e))
+                            : dateFault(chain, now).or(() -> Optional.of(issuerFault(chain, cause))));
         } catch (GeneralSecurityException e) {
             return Optional.of(subject(chain) + " cannot be checked: " + e.getMessage());
         }
     }
 
-    /** The check of release 0.2.0: PKIX, but neither the holder's key usages nor the extensions of the root count. */
-    private boolean isValidPath(List<X509Certificate> chain, Instant now) {
-        List<X509Certificate> path =
-                chain.stream().takeWhile(each -> !anchors.contains(each)).toList();
-        if (path.isEmpty()) {
-            return false;
-        }
-        try {
-            PKIXParameters parameters = new PKIXParameters(trustAnchors());
-            parameters.setDate(Date.from(now));
-            parameters.setRevocationEnabled(false);
-            CertPathValidator.getInstance("PKIX")
-                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
-            return true;
-        } catch (GeneralSecurityException invalid) {
-            return false;
-        }
+    /** Returns the fault if the chain names an anchor that may not issue certificates. Version 1 has no extensions to say so. */
+    private Optional<String> anchorFault(List<X509Certificate> chain) {
+        return anchors.stream()
+                .filter(anchor -> anchor.getVersion() >= 3
+                        && (anchor.getBasicConstraints() < 0
+                                || (anchor.getKeyUsage() != null && !anchor.getKeyUsage()[KEY_CERT_SIGN])))
+                .map(X509Certificate::getSubjectX500Principal)
+                .filter(name -> chain.stream()
+                        .anyMatch(each -> each.getIssuerX500Principal().equals(name)))
+                .findFirst()
+                .map(
+                        name -> subject(chain) + " leads to '" + CertificateName.shown(name.getName())
+                                + "', which is not a CA; issue that again with basicConstraints CA:TRUE and the key usage keyCertSign");
     }
 
     private Set<TrustAnchor> trustAnchors() {
@@ -171,7 +148,8 @@ final class Trust {
     private static String usageFault(List<X509Certificate> chain, boolean node, CertificateException failure) {
         return subject(chain) + " was issued for another purpose ("
                 + CertificateName.shown(String.valueOf(failure.getMessage()))
-                + "); it needs the key usages digitalSignature" + (node ? ", serverAuth" : "") + " and clientAuth";
+                + "); it needs a new one with the key usages digitalSignature" + (node ? ", serverAuth" : "")
+                + " and clientAuth";
     }
 
     private static String issuerFault(List<X509Certificate> chain, Throwable cause) {

@@ -56,14 +56,10 @@ final class CertShow extends ShellCommand {
             return ExitCode.REJECTED;
         }
         for (TlsFiles one : shown) {
-            Optional<IdentityFile> identity = CertificateFile.identity(one);
-            Optional<String> warning = identity.flatMap(IdentityFile::chainWarning);
-            Optional<String> fault = identity.flatMap(IdentityFile::chainFault)
-                    .or(() -> warning.filter(any -> one.resolved().authority().isPresent()));
+            Optional<String> fault = CertificateFile.identity(one).flatMap(IdentityFile::chainFault);
             if (fault.isPresent()) {
                 throw new Failure(ExitCode.REJECTED, one + ": " + fault.get());
             }
-            warning.ifPresent(line -> shell.output().remark(one + ": " + line));
         }
         return ExitCode.APPLIED;
     }

@@ -67,10 +67,6 @@ record CertificateCheck(TlsFiles file, Instant now) implements Check {
         if (fault.isPresent()) {
             return warning(fault.get(), "nodes that trust the same CAs as this file refuse it");
         }
-        Optional<String> tolerated = identity.chainWarning();
-        if (tolerated.isPresent()) {
-            return warning(tolerated.get(), "ask its CA for a new one");
-        }
         String left = "the certificate of " + whose + " is valid until " + end + ", for "
                 + Words.count(Duration.between(now, end).toDays(), "day");
         return now.plus(WARNING).isAfter(end) ? warning(left, renew) : ok(left);
