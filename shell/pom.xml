@@ -214,6 +214,20 @@
                   <arg file="../conf/systemd"/>
                   <arg file="../ratis-node/python"/>
                 </java>
+                <!-- Bouncy Castle without its signatures and its security provider. A CDS archive holds no signed class, and a Java
+                     that lacks one of its own providers, as in the image, would load this one in every process with TLS. -->
+                <macrodef name="unsigned">
+                  <attribute name="artifact"/>
+                  <sequential>
+                    <zip destfile="${project.build.directory}/packaging/unsigned/@{artifact}-${bouncycastle.version}.jar"
+                         level="1" modificationtime="2000-01-01T00:00:00">
+                      <zipfileset src="${org.bouncycastle:@{artifact}:jar}" includes="org/**,META-INF/LICENSE.md"/>
+                    </zip>
+                  </sequential>
+                </macrodef>
+                <unsigned artifact="bcpkix-jdk18on"/>
+                <unsigned artifact="bcprov-jdk18on"/>
+                <unsigned artifact="bcutil-jdk18on"/>
                 <!-- The README and the manual, with the paths that they have in the distribution. -->
                 <delete dir="${project.build.directory}/packaging/manual"/>
                 <copy file="../README.md" todir="${project.build.directory}/packaging/manual" overwrite="true" encoding="UTF-8">

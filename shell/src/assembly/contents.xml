@@ -13,6 +13,11 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>${project.build.directory}/packaging/unsigned</directory>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>../conf</directory>
       <outputDirectory>conf</outputDirectory>
       <excludes>
@@ -60,6 +65,7 @@
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>true</useProjectArtifact>
       <excludes>
+        <exclude>org.bouncycastle:*</exclude>
         <exclude>org.postgresql:postgresql</exclude>
         <exclude>org.mariadb.jdbc:mariadb-java-client</exclude>
       </excludes>

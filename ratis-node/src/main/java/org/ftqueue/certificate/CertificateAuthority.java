@@ -1,33 +1,53 @@
 package org.ftqueue.certificate;
 
-import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.ftqueue.env.Randomness;
 
 /**
- * Issues certificates (X.509 version 3, as RFC 5280 wants them) with new keys on the curve P-256.
+ * Issues certificates (X.509 version 3, as RFC 5280 wants them) with new keys on the curve P-256. Bouncy Castle encodes them, and the
+ * JDK signs them.
  *
  * @param identity its own key, with which it signs: of kind EC or RSA
  */
 public record CertificateAuthority(CertifiedKey identity) {
-    private static final BigInteger VERSION_3 = BigInteger.TWO;
     private static final int SERIAL_BYTES = 16;
+    private static final int KEY_IDENTIFIER_BYTES = 20;
     private static final Randomness CHANCE = Randomness.system();
+
+    /** Adds extensions to a certificate. */
+    interface Extensions {
+        void addTo(X509v3CertificateBuilder certificate) throws IOException, GeneralSecurityException;
+    }
 
     /** @throws IllegalArgumentException if its key is of neither kind */
     public CertificateAuthority {
-        Signer.of(identity.key());
+        algorithm(identity.key());
     }
 
     /** A new one, which certifies itself. */
@@ -37,63 +57,107 @@ public record CertificateAuthority(CertifiedKey identity) {
 
     /** The same with keys that are there, of kind EC or RSA. */
     public static CertificateAuthority create(X500Principal name, Validity validity, KeyPair keys) {
-        return selfSigned(name, validity, keys, 0);
+        return selfSigned(name, validity, keys, made -> addOfAuthority(made, 0, identifier(keys.getPublic())));
     }
 
     /** A new one that may have {@linkplain #intermediate intermediate CAs}, as the root of a company has. */
     public static CertificateAuthority createRoot(X500Principal name, Validity validity) {
-        return selfSigned(name, validity, newKeys(), 1);
+        KeyPair keys = newKeys();
+        return selfSigned(name, validity, keys, made -> addOfAuthority(made, 1, identifier(keys.getPublic())));
+    }
+
+    /** Returns this root with other dates. It keeps its name, key and key identifier, by which issued certificates refer to it. */
+    public CertificateAuthority renewed(Validity validity) {
+        X509Certificate old = identity.certificate();
+        KeyPair keys = new KeyPair(old.getPublicKey(), identity.key());
+        return selfSigned(
+                old.getSubjectX500Principal(), validity, keys, made -> addOfAuthority(made, 0, ownIdentifier()));
     }
 
     private static CertificateAuthority selfSigned(
-            X500Principal name, Validity validity, KeyPair keys, int intermediates) {
-        byte[] extensions =
-                Extensions.ofAuthority(keys.getPublic(), intermediates).encoded();
-        Signer signer = Signer.of(keys.getPrivate());
-        byte[] content = content(signer, name, validity, name, keys.getPublic(), extensions);
-        X509Certificate certificate = parse(signer.signed(content, keys.getPrivate()));
+            X500Principal name, Validity validity, KeyPair keys, Extensions extensions) {
+        X509Certificate certificate = sign(name, keys.getPrivate(), name, keys.getPublic(), validity, extensions);
         return new CertificateAuthority(new CertifiedKey(keys.getPrivate(), List.of(certificate)));
     }
 
     /** A new key with its certificate. */
     public CertifiedKey issue(Profile profile, Validity validity) {
         KeyPair keys = newKeys();
-        Extensions extensions = Extensions.of(profile).linking(keys.getPublic(), identity.certificate());
-        return certify(profile.subject(), validity, keys, extensions);
+        return certify(profile.subject(), validity, keys, made -> {
+            for (Extension extension : profile.extensions()) {
+                made.addExtension(extension);
+            }
+            made.addExtension(
+                    Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(identifier(keys.getPublic())));
+            made.addExtension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(ownIdentifier()));
+        });
     }
 
     /** A new CA below this one, which has to be a {@linkplain #createRoot root}. */
     public CertificateAuthority intermediate(X500Principal name, Validity validity) {
         KeyPair keys = newKeys();
-        Extensions extensions = Extensions.ofAuthority(keys.getPublic(), 0).issuedBy(identity.certificate());
-        return new CertificateAuthority(certify(name, validity, keys, extensions));
+        return new CertificateAuthority(certify(name, validity, keys, made -> {
+            addOfAuthority(made, 0, identifier(keys.getPublic()));
+            made.addExtension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(ownIdentifier()));
+        }));
     }
 
-    private CertifiedKey certify(X500Principal subject, Validity validity, KeyPair keys, Extensions extensions) {
-        Signer signer = Signer.of(identity.key());
+    CertifiedKey certify(X500Principal subject, Validity validity, KeyPair keys, Extensions extensions) {
         X500Principal issuer = identity.certificate().getSubjectX500Principal();
-        byte[] content = content(signer, issuer, validity, subject, keys.getPublic(), extensions.encoded());
-        List<X509Certificate> chain = new ArrayList<>(List.of(parse(signer.signed(content, identity.key()))));
-        chain.addAll(identity.chain());
+        List<X509Certificate> chain = new ArrayList<>(identity.chain());
+        chain.add(0, sign(issuer, identity.key(), subject, keys.getPublic(), validity, extensions));
         return new CertifiedKey(keys.getPrivate(), chain);
     }
 
-    private static byte[] content(
-            Signer signer,
+    private static X509Certificate sign(
             X500Principal issuer,
-            Validity validity,
+            PrivateKey issuerKey,
             X500Principal subject,
             PublicKey key,
-            byte[] extensions) {
-        return Der.sequence(
-                Der.tagged(Der.CONTEXT | Der.CONSTRUCTED, Der.integer(VERSION_3)),
-                Der.integer(serialNumber()),
-                signer.identifier(),
-                issuer.getEncoded(),
-                Der.sequence(Der.time(validity.from()), Der.time(validity.until())),
-                subject.getEncoded(),
-                key.getEncoded(),
-                Der.tagged(Der.CONTEXT | Der.CONSTRUCTED | 3, extensions));
+            Validity validity,
+            Extensions extensions) {
+        X509v3CertificateBuilder made = new JcaX509v3CertificateBuilder(
+                issuer, serialNumber(), Date.from(validity.from()), Date.from(validity.until()), subject, key);
+        try {
+            extensions.addTo(made);
+            return new JcaX509CertificateConverter().getCertificate(made.build(signer(issuerKey)));
+        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new IllegalStateException("cannot issue a certificate for " + subject, e);
+        }
+    }
+
+    private static void addOfAuthority(X509v3CertificateBuilder made, int intermediates, byte[] keyIdentifier)
+            throws IOException {
+        made.addExtension(Extension.basicConstraints, true, new BasicConstraints(intermediates))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
+                .addExtension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(keyIdentifier));
+    }
+
+    /** As the CA's certificate says, which other programs may have made. */
+    private byte[] ownIdentifier() throws IOException, GeneralSecurityException {
+        byte[] stated = identity.certificate().getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        return stated == null
+                ? identifier(identity.certificate().getPublicKey())
+                : SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(stated))
+                        .getKeyIdentifier();
+    }
+
+    /** RFC 7093, section 2, method 4, cut to 160 bits. */
+    private static byte[] identifier(PublicKey key) throws GeneralSecurityException {
+        return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_IDENTIFIER_BYTES);
+    }
+
+    static ContentSigner signer(PrivateKey key) throws OperatorCreationException {
+        return new JcaContentSignerBuilder(algorithm(key)).build(key);
+    }
+
+    private static String algorithm(PrivateKey key) {
+        return switch (key.getAlgorithm()) {
+            case "EC" -> "SHA256withECDSA";
+            case "RSA" -> "SHA256withRSA";
+            default ->
+                throw new IllegalArgumentException("a CA needs a key of type EC or RSA, not " + key.getAlgorithm());
+        };
     }
 
     /** Positive, and never 0. */
@@ -108,15 +172,6 @@ public record CertificateAuthority(CertifiedKey identity) {
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has keys on the curve P-256", e);
-        }
-    }
-
-    private static X509Certificate parse(byte[] encoded) {
-        try {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
-        } catch (CertificateException e) {
-            throw new IllegalStateException("a certificate was made that cannot be read", e);
         }
     }
 }

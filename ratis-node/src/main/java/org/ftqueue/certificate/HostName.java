@@ -3,8 +3,9 @@ package org.ftqueue.certificate;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x509.GeneralName;
 
 /**
  * Under which a server can be reached: a DNS name or an IP address. No name is looked up.
@@ -12,8 +13,6 @@ import java.util.regex.Pattern;
  * @param text as it was given
  */
 public record HostName(String text) {
-    private static final int DNS_NAME = Der.CONTEXT | 2;
-    private static final int IP_ADDRESS = Der.CONTEXT | 7;
     private static final int LONGEST = 253;
 
     private static final Pattern IPV4 = Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");
@@ -27,14 +26,13 @@ public record HostName(String text) {
         encode(text);
     }
 
-    /** As a GeneralName of RFC 5280. */
-    byte[] encoded() {
+    GeneralName generalName() {
         return encode(text);
     }
 
-    private static byte[] encode(String text) {
+    private static GeneralName encode(String text) {
         if (IPV4.matcher(text).matches() || IPV6.matcher(text).matches()) {
-            return Der.tagged(IP_ADDRESS, address(text));
+            return new GeneralName(GeneralName.iPAddress, new DEROctetString(address(text)));
         }
         String name = ascii(text);
         if (name.length() > LONGEST
@@ -42,7 +40,7 @@ public record HostName(String text) {
                 || NUMBERS.matcher(name).matches()) {
             throw neither(text);
         }
-        return Der.tagged(DNS_NAME, name.getBytes(StandardCharsets.US_ASCII));
+        return new GeneralName(GeneralName.dNSName, name);
     }
 
     private static byte[] address(String text) {

@@ -1,20 +1,19 @@
 package org.ftqueue.certificate;
 
-import java.util.List;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /** What a certificate may be used for. */
 public enum Purpose {
     /** Nodes accept connections, and open some to each other. */
-    NODE("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2"),
-    CLIENT("1.3.6.1.5.5.7.3.2");
+    NODE,
+    CLIENT;
 
-    private final List<String> extendedKeyUsages;
-
-    Purpose(String... extendedKeyUsages) {
-        this.extendedKeyUsages = List.of(extendedKeyUsages);
-    }
-
-    byte[] extendedKeyUsage() {
-        return Der.sequence(extendedKeyUsages.stream().map(Der::identifier).toArray(byte[][]::new));
+    ExtendedKeyUsage extendedKeyUsage() {
+        return switch (this) {
+            case NODE ->
+                new ExtendedKeyUsage(new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth});
+            case CLIENT -> new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth);
+        };
     }
 }

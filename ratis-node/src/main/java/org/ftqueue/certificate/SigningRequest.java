@@ -1,8 +1,13 @@
 package org.ftqueue.certificate;
 
-import java.math.BigInteger;
+import java.io.IOException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /**
  * A new key, and what asks another authority to certify it (PKCS #10, RFC 2986).
@@ -11,20 +16,20 @@ import java.security.PrivateKey;
  * @param text the request, to be given to it
  */
 public record SigningRequest(PrivateKey key, String text) {
-    private static final String REQUESTED_EXTENSIONS = "1.2.840.113549.1.9.14";
-
+    /** Creates a key on the curve P-256, and the request. */
     public static SigningRequest create(Profile profile) {
         KeyPair keys = CertificateAuthority.newKeys();
-        byte[] extensions = Der.sequence(
-                Der.identifier(REQUESTED_EXTENSIONS),
-                Der.set(Extensions.of(profile).encoded()));
-        byte[] content = Der.sequence(
-                Der.integer(BigInteger.ZERO),
-                profile.subject().getEncoded(),
-                keys.getPublic().getEncoded(),
-                Der.tagged(Der.CONTEXT | Der.CONSTRUCTED, extensions));
-        byte[] signed = Signer.of(keys.getPrivate()).signed(content, keys.getPrivate());
-        return new SigningRequest(keys.getPrivate(), Pem.text("CERTIFICATE REQUEST", signed));
+        try {
+            byte[] request = new JcaPKCS10CertificationRequestBuilder(profile.subject(), keys.getPublic())
+                    .addAttribute(
+                            PKCSObjectIdentifiers.pkcs_9_at_extensionRequest,
+                            new Extensions(profile.extensions().toArray(Extension[]::new)))
+                    .build(CertificateAuthority.signer(keys.getPrivate()))
+                    .getEncoded();
+            return new SigningRequest(keys.getPrivate(), Pem.text("CERTIFICATE REQUEST", request));
+        } catch (IOException | OperatorCreationException e) {
+            throw new IllegalStateException("cannot create a signing request for " + profile.subject(), e);
+        }
     }
 
     /** The key as a file, to which the certificates are to be added. */

@@ -29,6 +29,9 @@ import javax.security.auth.x500.X500Principal;
 import org.ftqueue.Slow;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.CertificateName.Role;
+import org.ftqueue.tls.IdentityFile;
+import org.ftqueue.tls.PemSource;
+import org.ftqueue.tls.TlsFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +167,34 @@ class CertificateAuthorityTest {
                         .isEqualTo(node + ": OK\n");
             }
         }
+    }
+
+    /** A verifier finds the CA by the issuer's name and key identifier. */
+    @Test
+    void aRenewedRootKeepsTheKeyIdentifierThatAnotherProgramGaveIt() throws IOException, InterruptedException {
+        assumeThat(openssl("version")).as("there is no openssl").startsWith("OpenSSL");
+        Path key = directory.resolve("root.key");
+        Path root = directory.resolve("root.crt");
+        openssl(
+                "req",
+                "-x509",
+                "-newkey",
+                "rsa:2048",
+                "-nodes",
+                "-subj",
+                "/O=Company/CN=Root",
+                "-keyout",
+                key.toString(),
+                "-out",
+                root.toString());
+        IdentityFile read = IdentityFile.read(TlsFiles.of(root).withKey(PemSource.file(key)));
+        CertificateAuthority company = new CertificateAuthority(new CertifiedKey(read.key(), read.chain()));
+        String node = write("n1.pem", company.issue(node(), YEAR)).toString();
+
+        String renewed = write("renewed.pem", company.renewed(YEAR).identity()).toString();
+
+        assertThat(openssl("verify", "-x509_strict", "-attime", "" + START.getEpochSecond(), "-CAfile", renewed, node))
+                .isEqualTo(node + ": OK\n");
     }
 
     @Test

@@ -1,22 +1,21 @@
 package org.ftqueue.certificate;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.cert.CertificateEncodingException;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.ftqueue.tls.TlsFiles;
 
 /** A company's root with two intermediate CAs, which issue what {@code ftq cert} would not, in the files of cert-manager. */
@@ -34,8 +33,6 @@ public final class TestCompany {
 
     /** Its sister. */
     public static final CertificateAuthority WEB = ROOT.intermediate(name("CN=Web servers"), VALID);
-
-    private static final AtomicLong SERIAL_NUMBERS = new AtomicLong(0x1000);
 
     private TestCompany() {}
 
@@ -84,28 +81,15 @@ public final class TestCompany {
 
     private static CertifiedKey issue(
             CertifiedKey signing, String subject, Validity validity, KeyPair keys, String... usages) {
-        Signer signer = Signer.of(signing.key());
-        byte[] purposes =
-                Der.sequence(List.of(usages).stream().map(Der::identifier).toArray(byte[][]::new));
-        byte[] content = Der.sequence(
-                Der.tagged(Der.CONTEXT | Der.CONSTRUCTED, Der.integer(BigInteger.TWO)),
-                Der.integer(BigInteger.valueOf(SERIAL_NUMBERS.incrementAndGet())),
-                signer.identifier(),
-                signing.certificate().getSubjectX500Principal().getEncoded(),
-                Der.sequence(Der.time(validity.from()), Der.time(validity.until())),
-                name(subject).getEncoded(),
-                keys.getPublic().getEncoded(),
-                Der.tagged(
-                        Der.CONTEXT | Der.CONSTRUCTED | 3,
-                        Der.sequence(Der.sequence(Der.identifier("2.5.29.37"), Der.octets(purposes)))));
-        try {
-            List<X509Certificate> chain = new ArrayList<>(signing.chain());
-            chain.add(0, (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(signer.signed(content, signing.key()))));
-            return new CertifiedKey(keys.getPrivate(), chain);
-        } catch (CertificateException e) {
-            throw new IllegalStateException(e);
-        }
+        KeyPurposeId[] purposes = Stream.of(usages)
+                .map(usage -> KeyPurposeId.getInstance(new ASN1ObjectIdentifier(usage)))
+                .toArray(KeyPurposeId[]::new);
+        return new CertificateAuthority(signing)
+                .certify(
+                        name(subject),
+                        validity,
+                        keys,
+                        made -> made.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes)));
     }
 
     /** Returns the holder's key and certificate without those of the CAs. */

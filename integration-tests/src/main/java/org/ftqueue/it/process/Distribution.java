@@ -92,7 +92,9 @@ public record Distribution(Path home, Optional<Path> before) {
     /** In the order of {@code bin/ftq}, for which an archive of classes is made. */
     private String classPath() {
         List<Path> second = launcher().contains("/lib/picocli-") ? jars("picocli-") : List.of();
-        return Stream.of(before.stream(), jars("ratis-node-").stream(), second.stream(), jars("").stream())
+        List<Path> last = jars("b");
+        Stream<Path> others = jars("").stream().filter(jar -> !last.contains(jar));
+        return Stream.of(before.stream(), jars("ratis-node-").stream(), second.stream(), others, last.stream())
                 .flatMap(jars -> jars)
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));

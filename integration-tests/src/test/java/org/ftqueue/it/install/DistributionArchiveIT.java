@@ -102,6 +102,22 @@ class DistributionArchiveIT {
         }
     }
 
+    /** Either would slow down commands, and no other test would fail. */
+    @Test
+    void noLibraryIsSignedOrBringsASecurityProvider() throws IOException {
+        List<String> jars = names(home.resolve("lib")).stream()
+                .filter(name -> name.endsWith(".jar"))
+                .toList();
+        assertThat(jars).anyMatch(name -> name.startsWith("bcprov-"));
+        for (String name : jars) {
+            try (JarFile jar = new JarFile(home.resolve("lib").resolve(name).toFile(), false)) {
+                assertThat(jar.stream().map(JarEntry::getName))
+                        .as(name)
+                        .noneMatch(entry -> entry.matches("META-INF/(.*[.]SF|services/java.security.Provider)"));
+            }
+        }
+    }
+
     @Test
     void itHasEveryGrpcDefinition() throws IOException {
         assertThat(names(home.resolve("proto"))).isEqualTo(names(REPOSITORY.resolve("ratis-node/src/main/protobuf")));

@@ -2,7 +2,6 @@ package org.ftqueue.shell.command.cert;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.KeyPair;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -121,10 +120,8 @@ final class CertRenew extends ShellCommand {
             throw Failure.configuration("the certificate of '"
                     + CertificateName.of(certificate).name() + "' was issued by another CA, which has to renew it");
         }
-        return CertificateAuthority.create(
-                        certificate.getSubjectX500Principal(),
-                        lifetime.orElse(CertInit.DAYS),
-                        new KeyPair(certificate.getPublicKey(), authority.key()))
+        return new CertificateAuthority(new CertifiedKey(authority.key(), List.of(certificate)))
+                .renewed(lifetime.orElse(CertInit.DAYS))
                 .identity();
     }
 
