@@ -23,7 +23,6 @@ import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.client.StateReader;
 import org.ftqueue.client.Worker;
-import org.ftqueue.text.TextLines;
 import org.ftqueue.wire.queue.SettingEffects;
 import org.junit.jupiter.api.Test;
 
@@ -41,8 +40,7 @@ class ClientJarTest {
             RelayAccess.class,
             RemoteWork.class,
             RemoteWorker.class,
-            SettingEffects.class,
-            TextLines.class);
+            SettingEffects.class);
 
     @Test
     void everyClassIsReachedFromAnEntryPoint() {

@@ -10,6 +10,7 @@ import java.util.List;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.text.TextException;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.text.TextReader;
 
 /** The characters of a configuration file. */
 public final class ConfigText {
@@ -37,8 +38,8 @@ public final class ConfigText {
             throw unreadable(file, "is a directory, not a file");
         }
         byte[] text;
-        try (TextLines lines =
-                new TextLines(file.toString(), Files.newInputStream(file), TextLines.End.ANY, maxBytes)) {
+        try (TextLines lines = new TextLines(
+                new TextReader(file.toString(), Files.newInputStream(file)), TextLines.End.ANY, maxBytes)) {
             text = lines.rest();
         } catch (TextException e) {
             throw new ConfigException(List.of(file + ":" + e.line() + ": " + e.problem()));

@@ -178,7 +178,8 @@ class ArchitectureTest {
     private static final Map<String, List<String>> LIBRARIES = Map.ofEntries(
             Map.entry("tls", List.of("javax.naming.", "javax.net.ssl.", "javax.security.auth.")),
             Map.entry("env", List.of("io.netty.", "javax.crypto.", "javax.net.ssl.")),
-            Map.entry("certificate", List.of("javax.security.auth.x500.")),
+            Map.entry("certificate", List.of("javax.security.auth.x500.", "org.bouncycastle.")),
+            Map.entry("text", List.of("org.snakeyaml.engine.v2.api.YamlUnicodeReader")),
             Map.entry("ordering.raft", List.of("org.apache.ratis.", "javax.net.ssl.")),
             Map.entry(
                     "edge.grpc",
@@ -189,7 +190,7 @@ class ArchitectureTest {
                             "io.netty.",
                             GENERATED)),
             Map.entry("edge.http", List.of("io.netty.", "com.fasterxml.jackson.core.")),
-            Map.entry("edge.sqs", List.of("com.fasterxml.jackson.core.")),
+            Map.entry("edge.sqs", List.of("com.fasterxml.jackson.core.", "javax.xml.stream.")),
             Map.entry("edge.sqs.action", List.of("com.fasterxml.jackson.core.")),
             Map.entry("edge.sqs.json", List.of("com.fasterxml.jackson.core.")),
             Map.entry("records", List.of("com.fasterxml.jackson.core.")),

@@ -114,7 +114,7 @@ class UserTextTest {
                         .filter(name -> DECODING.matcher(SOURCES.get(name)).find())
                         .filter(name -> !SOURCES.get(name).contains("\"/proc"))
                         .filter(name -> !SOURCES.get(name).contains("getResourceAsStream")))
-                .as("read with TextLines or TextFile, which know byte-order marks, UTF-16 and all line ends")
+                .as("read with TextReader, which knows byte-order marks, UTF-16 and all line ends")
                 .isNotEmpty()
                 .allMatch(name -> OWN_DECODING.stream().anyMatch(name::startsWith));
     }

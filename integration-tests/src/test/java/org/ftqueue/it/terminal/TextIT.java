@@ -73,9 +73,13 @@ class TextIT {
         assertThat(refused.code()).isEqualTo(7);
         assertThat(refused.err())
                 .isEqualTo("ftq: " + file
-                        + ", line 2: is not UTF-8 text; save it as UTF-8, push it as one item with --whole, or take its lines as they are"
-                        + " with --raw; nothing was pushed\n");
+                        + ", line 2: is not UTF-8 text; save it as UTF-8, or name its encoding, as in --encoding windows-1252;"
+                        + " for binary data, use --whole or --raw; nothing was pushed\n");
         assertThat(popped()).isEmpty();
+
+        assertThat(ftq.run("queue", "push", "jobs", "--file", file.toString(), "--encoding", "windows-1252"))
+                .isEqualTo(new Ended(0, "", ""));
+        assertThat(popped()).isEqualTo("ok\nGrüße\n");
 
         Ended bytes = DESK.ftq()
                 .shell("ftq queue push jobs --raw --file '" + file + "' && ftq queue pop jobs --count 2 | od -An -tx1");

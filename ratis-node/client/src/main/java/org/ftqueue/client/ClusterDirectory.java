@@ -1,6 +1,8 @@
 package org.ftqueue.client;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +18,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.ftqueue.text.ShellWord;
-import org.ftqueue.text.TextLines;
 
 /**
  * The addresses and paths of a cluster that ftq knows by its directory. The client's jar has no YAML parser, so ftq writes them into its
@@ -96,20 +97,19 @@ final class ClusterDirectory {
         }
     }
 
-    /** Returns the text of a small file; nothing if the file is missing or may not be read. */
+    /** Returns a small file as UTF-8 with line feeds; nothing if the file is missing or may not be read. Other bytes become U+FFFD. */
     static String read(Path file) throws IOException {
         if (!Files.isReadable(file)) {
             return "";
         }
-        StringBuilder text = new StringBuilder();
-        try (TextLines lines =
-                new TextLines(file.toString(), Files.newInputStream(file), TextLines.End.ANY, LONGEST_FILE)) {
-            for (String line = lines.next(); line != null; line = lines.next()) {
-                if (text.append(line).append('\n').length() > LONGEST_FILE) {
-                    throw new IOException(file + " is longer than " + LONGEST_FILE + " characters");
-                }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(LONGEST_FILE + 1);
+            if (bytes.length > LONGEST_FILE) {
+                throw new IOException(file + " is longer than " + LONGEST_FILE + " bytes");
             }
+            return new String(bytes, StandardCharsets.UTF_8)
+                    .replace("\uFEFF", "")
+                    .replaceAll("\r\n?", "\n");
         }
-        return text.toString();
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ftqueue.text.TextFile;
+import org.ftqueue.text.TextReader;
 
 /**
  * A line that outlives the process. It is read once: what another process writes later is for those that begin later, so
@@ -33,7 +33,7 @@ final class KeptLine {
     /** What a process that begins now would read. */
     Optional<String> stored() {
         try {
-            return Optional.of(TextFile.read(file).strip()).filter(line -> !line.isEmpty());
+            return Optional.of(TextReader.readOwnFile(file).strip()).filter(line -> !line.isEmpty());
         } catch (IOException none) {
             return Optional.empty();
         }

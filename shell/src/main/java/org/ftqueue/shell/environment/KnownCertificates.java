@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.text.TextFile;
+import org.ftqueue.text.TextReader;
 
 /**
  * With which certificate or access key clusters were chosen that are known by their addresses. A file with a line for each:
@@ -69,7 +69,7 @@ final class KnownCertificates {
 
     private List<String> lines() {
         try {
-            return TextFile.read(file).lines().toList();
+            return TextReader.readOwnFile(file).lines().toList();
         } catch (IOException none) {
             return List.of();
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.ftqueue.text.TextFile;
+import org.ftqueue.text.TextReader;
 
 /**
  * The clusters that a user has started or chosen, the last one last. Each has a name that no other one has, because most
@@ -160,7 +160,7 @@ public final class KnownClusters {
 
     private List<String> lines() {
         try {
-            return TextFile.read(file).lines().toList();
+            return TextReader.readOwnFile(file).lines().toList();
         } catch (IOException none) {
             return List.of();
         }

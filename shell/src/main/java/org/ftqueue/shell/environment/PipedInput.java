@@ -165,11 +165,15 @@ public final class PipedInput extends InputStream {
         }
     }
 
-    /** Returns the position behind the last line feed, which in UTF-16 can be followed by a zero; 0 if there is none. */
+    /** Returns the position behind the last line feed, and behind the zeros that follow it in UTF-16 or UTF-32; 0 if there is none. */
     private static int endOfLines(byte[] bytes, int length) {
         for (int end = length; end > 0; end--) {
             if (bytes[end - 1] == '\n') {
-                return end < length && bytes[end] == 0 ? end + 1 : end;
+                int behind = end;
+                while (behind < Math.min(length, end + 3) && bytes[behind] == 0) {
+                    behind++;
+                }
+                return behind;
             }
         }
         return 0;

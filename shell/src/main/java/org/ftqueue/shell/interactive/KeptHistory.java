@@ -1,6 +1,5 @@
 package org.ftqueue.shell.interactive;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -15,9 +14,10 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.ftqueue.shell.environment.StateDirectory;
-import org.ftqueue.text.TextException;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.text.TextReader;
 import org.jline.reader.impl.history.DefaultHistory;
 
 /** Lines that were typed, in a file that only their owner can read. Lines with secrets are not even remembered. */
@@ -25,8 +25,6 @@ final class KeptHistory extends DefaultHistory {
     private static final Set<PosixFilePermission> ONLY_OWNER = PosixFilePermissions.fromString("rw-------");
     /** How the library begins a line: with its time in milliseconds. */
     private static final Pattern ENTRY = Pattern.compile("[0-9]{1,18}:");
-
-    private static final int LONGEST_LINE = 1 << 24;
 
     @Override
     public void add(Instant time, String line) {
@@ -54,18 +52,12 @@ final class KeptHistory extends DefaultHistory {
      */
     private static void dropDamagedLines(Path file) throws IOException {
         byte[] whole = Files.readAllBytes(file);
-        StringBuilder good = new StringBuilder();
-        try (TextLines lines = new TextLines(
-                file.toString(), new ByteArrayInputStream(whole), TextLines.End.LINE_FEED, LONGEST_LINE)) {
-            Optional<String> line = next(lines);
-            while (line.isPresent()) {
-                if (ENTRY.matcher(line.get()).lookingAt()) {
-                    good.append(line.get()).append('\n');
-                }
-                line = next(lines);
-            }
-        }
-        byte[] kept = good.toString().getBytes(StandardCharsets.UTF_8);
+        byte[] kept = TextReader.readOwnFile(file)
+                .lines()
+                .filter(line -> ENTRY.matcher(line).lookingAt() && !TextLines.isDamaged(line))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8);
         if (!Arrays.equals(whole, kept)) {
             // Beside it first: a disk that is still full must not cost the lines that are good.
             Path next = file.resolveSibling("history.new");
@@ -73,15 +65,6 @@ final class KeptHistory extends DefaultHistory {
             makePrivate(next);
             Files.write(next, kept);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        }
-    }
-
-    /** The next line, or one that is no entry for one that is no text. */
-    private static Optional<String> next(TextLines lines) throws IOException {
-        try {
-            return Optional.ofNullable(lines.next());
-        } catch (TextException damaged) {
-            return Optional.of("");
         }
     }
 

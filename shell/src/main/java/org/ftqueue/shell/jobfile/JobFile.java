@@ -11,11 +11,12 @@ import org.ftqueue.records.Job;
 import org.ftqueue.shell.environment.Failure;
 
 /**
- * How to read a file of jobs. Encoding, separator and header are detected unless they are given.
+ * How to read a file of jobs. Separator and header are detected unless they are given.
  *
  * @param source     the file as messages name it
  * @param rows       whether each row is a body, rather than a record
  * @param groupFrom  with {@code rows}, the column that has the group
+ * @param encoding   of a file without a byte-order mark; empty for UTF-8
  * @param headerLine of a CSV file, from 1; or {@link #NO_HEADER}
  */
 public record JobFile(
@@ -38,7 +39,7 @@ public record JobFile(
      * @throws Failure at the first mistake, with its line and column
      */
     public void read(InputStream in, Consumer<Job> jobs, Consumer<String> remarks) throws IOException {
-        FileText text = new FileText(this, in, remarks);
+        FileText text = new FileText(this, in);
         String head = text.head();
         if (!isJson(head.stripLeading())) {
             new CsvJobs(this, text).read(CsvLayout.of(this, head), jobs, remarks);
@@ -46,6 +47,15 @@ public record JobFile(
             new JsonRows(this, text).read(jobs);
         } else {
             new JsonRecords(this, text, remarks).read(jobs);
+        }
+    }
+
+    /** Returns the encoding that {@code --encoding} names. Throws a {@link Failure} if there is none of that name. */
+    public static Charset charset(String name) {
+        try {
+            return Charset.forName(name);
+        } catch (IllegalArgumentException unknown) {
+            throw Failure.usage("'" + name + "' is not an encoding; examples are utf-8, windows-1250 and shift_jis");
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.text.TextReader;
 
 /**
  * The lines of a script as it was when it was read: one that is edited while it runs does not change. They are made anew
@@ -55,7 +56,8 @@ public final class ScriptFile implements Iterable<String> {
     /** Throws an {@link UncheckedIOException} at a line that is no text. */
     @Override
     public Iterator<String> iterator() {
-        TextLines lines = new TextLines(name, new ByteArrayInputStream(bytes), TextLines.End.ANY, LONGEST_LINE);
+        TextLines lines =
+                new TextLines(new TextReader(name, new ByteArrayInputStream(bytes)), TextLines.End.ANY, LONGEST_LINE);
         return Stream.generate(() -> next(lines)).takeWhile(Objects::nonNull).iterator();
     }
 

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +24,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,8 +40,7 @@ class JobFileTest {
     private final List<String> remarks = new ArrayList<>();
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM", "windows-1252"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM"})
     void separatorsLineEndsTitlesAndEmptyRowsDoNotMatter(String encoding) throws IOException {
         for (String separator : List.of(",", ";", "\t", "|", ", ")) {
             for (String end : List.of("\n", "\r\n", "\r")) {
@@ -69,10 +68,24 @@ class JobFileTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "windows-1252, 'line 2, column 4: is not UTF-8 text', --encoding windows-1252",
+        "UTF-16LE, 'line 1, column 2: has a NUL character', --encoding utf-16le",
+        "UTF-16BE, 'line 1, column 1: has a NUL character', --encoding"
+    })
+    void anEncodingWithoutAMarkMustBeNamed(Charset encoding, String cause, String remedy) throws IOException {
+        byte[] saved = "item\ncafé\n".getBytes(encoding);
+        assertThatThrownBy(() -> read(RECORDS, saved)).hasMessageContainingAll(cause, remedy);
+        var named =
+                new JobFile("f", false, Optional.empty(), Optional.of(encoding), Optional.empty(), Optional.empty());
+        assertThat(bodies(read(named, saved))).containsExactly("café");
+    }
+
     @Test
     void eachGuessIsReportedAndCanBeOverridden() throws IOException {
-        read(RECORDS, "Jobs\nitem\ncafé\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertThat(String.join("\n", remarks)).contains("Windows-1252, with 'é' in line 3", "line 2 is the header");
+        read(RECORDS, "Jobs\nitem\ncafé\n");
+        assertThat(String.join("\n", remarks)).contains("line 2 is the header");
 
         read(ROWS, "ann\nben\nTotal\n");
         assertThat(String.join("\n", remarks)).contains("the one column 'ann'", "line 3: looks like a row of totals");
@@ -121,6 +134,7 @@ class JobFileTest {
             strings = {
                 "%s\n%s\n",
                 "\uFEFF%s\r\r%s",
+                "\uFEFF%s\n\uFEFF%s\n",
                 "[%s,\n%s]",
                 "{\"items\":[%s,%s],\"more\":false,\"position\":\"7-0\"}"
             })

@@ -17,7 +17,7 @@ import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.text.ShellWord;
-import org.ftqueue.text.TextFile;
+import org.ftqueue.text.TextReader;
 import org.ftqueue.tls.CertificateName;
 
 /**
@@ -80,7 +80,7 @@ public final class IssuedCertificates {
         try {
             return Files.size(file) > MAX_BYTES
                     ? List.of()
-                    : TextFile.read(file)
+                    : TextReader.readOwnFile(file)
                             .lines()
                             .filter(line -> !line.isBlank())
                             .toList();

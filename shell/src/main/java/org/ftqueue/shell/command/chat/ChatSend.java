@@ -16,6 +16,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.text.TextReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,7 +97,7 @@ final class ChatSend extends ShellCommand implements DashedWords {
     /** What ends the last line is no part of the text. */
     private static String read(String source, InputStream in) throws IOException {
         int most = ChatCommand.MAX_MESSAGE_BYTES;
-        byte[] text = new TextLines(source, in, TextLines.End.THAT_OF_THE_TEXT, most).rest();
+        byte[] text = new TextLines(new TextReader(source, in), TextLines.End.LINE_FEED, most).rest();
         if (text.length > most) {
             throw Failure.usage(source + ": is longer than a message, which has at most " + most + " bytes");
         }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.text.TextReader;
 import picocli.CommandLine.Option;
 
 /** Where a password comes from. Never from a word of the command line: others can see those, and a history keeps them. */
@@ -78,8 +79,8 @@ final class PasswordOptions {
 
     private char[] ofFile() throws IOException {
         Failure.refuseDirectory(file);
-        try (TextLines lines =
-                new TextLines(file.toString(), Files.newInputStream(file), TextLines.End.ANY, LONGEST_LINE)) {
+        try (TextLines lines = new TextLines(
+                new TextReader(file.toString(), Files.newInputStream(file)), TextLines.End.ANY, LONGEST_LINE)) {
             String first = lines.next();
             if (first == null || first.isEmpty()) {
                 throw Failure.configuration(file + ": the first line is empty; it should be the password");

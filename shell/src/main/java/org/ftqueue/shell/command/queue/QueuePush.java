@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.queue;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,10 +26,12 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.RepeatWarning;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.jobfile.JobFile;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.text.TextException;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.text.TextReader;
 import org.ftqueue.wire.queue.PushTable;
 import org.ftqueue.wire.queue.QueueOps;
 import picocli.CommandLine.Command;
@@ -45,7 +48,7 @@ import picocli.CommandLine.Spec;
             "Up to 10,000 items and 1 MiB are pushed atomically; more are pushed in several requests, in order.",
             "In a sequencer group, a request is limited to one datagram.",
             "With --file, each line is an item. A byte-order mark and trailing carriage returns are removed, and",
-            "UTF-16 is converted to UTF-8. Binary input is rejected; --raw pushes the bytes between line feeds",
+            "the text is converted to UTF-8. Binary input is rejected; --raw pushes the bytes between line feeds",
             "unchanged. An empty line is pushed too, with a warning.",
             "For CSV, or a group or due time for each item, see 'ftq queue import'.",
             "--unique takes one item. A duplicate exits with code 0, and 'ids' has the id of the waiting item."
@@ -84,6 +87,12 @@ final class QueuePush extends ShellCommand implements DashedWords {
             paramLabel = "FILE",
             description = "Read items from this file, one per line; - is standard input.")
     private Path file;
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "CHARSET",
+            description = "Encoding of a file without a byte-order mark, such as windows-1252 (default: utf-8).")
+    private String encoding;
 
     @Option(names = "--raw", description = "With --file: treat items as raw bytes, separated by line feeds.")
     private boolean raw;
@@ -133,6 +142,9 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (skipEmpty && file == null) {
             throw Failure.usage("--skip-empty goes with --file; items on the command line are what was typed");
         }
+        if (encoding != null && (file == null || raw || whole)) {
+            throw Failure.usage("--encoding goes with --file, and not with --raw or --whole, which convert nothing");
+        }
         if (whole && (file == null || skipEmpty || fromLine != 1 || toLine != null)) {
             throw Failure.usage("--whole goes with --file, and with no option about lines");
         }
@@ -179,6 +191,9 @@ final class QueuePush extends ShellCommand implements DashedWords {
         List<String> typed = new ArrayList<>(given.words());
         if (skipEmpty) {
             typed.add("--skip-empty");
+        }
+        if (encoding != null) {
+            typed.add("--encoding=" + encoding);
         }
         PushSteps steps = new PushSteps(id, words, items.isEmpty() ? file.toString() : null, raw, fromLine, toLine)
                 .withOptions(typed);
@@ -293,8 +308,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         try {
             return batches.next();
         } catch (TextException e) {
-            throw Failure.configuration(
-                    e.getMessage() + ", push it as one item with --whole, or take its lines as they are with --raw");
+            throw Failure.configuration(e.getMessage() + "; for binary data, use --whole or --raw");
         }
     }
 
@@ -342,9 +356,11 @@ final class QueuePush extends ShellCommand implements DashedWords {
     }
 
     private ItemBatches items(String source, InputStream in) {
+        Optional<Charset> charset = Optional.ofNullable(encoding).map(JobFile::charset);
         return raw
                 ? ItemBatches.ofBytes(new BufferedInputStream(in, 1 << 16))
-                : ItemBatches.ofText(new TextLines(source, in, TextLines.End.LINE_FEED, Item.MAX_BYTES));
+                : ItemBatches.ofText(
+                        new TextLines(new TextReader(source, in, charset), TextLines.End.LINE_FEED, Item.MAX_BYTES));
     }
 
     private static List<byte[]> itemBytes(List<String> items) {

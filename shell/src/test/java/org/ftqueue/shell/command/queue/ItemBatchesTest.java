@@ -16,6 +16,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.text.TextReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,7 +107,7 @@ class ItemBatchesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM"})
     void aShortPipeIsOneBatchInEachEncoding(String encoding) throws IOException {
         try (ItemBatches batches = piped(("x".repeat(20) + "\n").repeat(5_000).getBytes(encoding))) {
             assertThat(batches.next()).hasSize(5_000);
@@ -127,7 +128,8 @@ class ItemBatchesTest {
 
     private static ItemBatches piped(byte[] bytes) {
         PipedInput pipe = PipedInput.of(new ByteArrayInputStream(bytes), Duration.ofHours(1), Duration.ZERO);
-        ItemBatches batches = ItemBatches.ofText(new TextLines("pipe", pipe, TextLines.End.LINE_FEED, Item.MAX_BYTES));
+        ItemBatches batches = ItemBatches.ofText(
+                new TextLines(new TextReader("pipe", pipe), TextLines.End.LINE_FEED, Item.MAX_BYTES));
         batches.comeFrom(pipe);
         return batches;
     }
@@ -146,7 +148,8 @@ class ItemBatchesTest {
 
     private static ItemBatches lines(String text) {
         var in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
-        return ItemBatches.ofText(new TextLines("items.txt", in, TextLines.End.LINE_FEED, Item.MAX_BYTES));
+        return ItemBatches.ofText(
+                new TextLines(new TextReader("items.txt", in), TextLines.End.LINE_FEED, Item.MAX_BYTES));
     }
 
     private static List<String> texts(List<byte[]> items) {

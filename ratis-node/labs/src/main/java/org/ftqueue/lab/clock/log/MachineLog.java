@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.lab.clock.Event;
 import org.ftqueue.lab.clock.MachineNames;
-import org.ftqueue.text.TextFile;
+import org.ftqueue.text.TextReader;
 
 /**
  * One machine's log as it was found.
@@ -29,7 +29,7 @@ record MachineLog(List<Event> events, List<String> missing) {
         if (Files.notExists(file)) {
             return new MachineLog(List.of(), List.of("there is no " + file.getFileName()));
         }
-        String text = TextFile.read(file);
+        String text = TextReader.readOwnFile(file);
         List<String> missing = new ArrayList<>();
         List<String> lines = new ArrayList<>(text.lines().toList());
         if (!text.isEmpty() && !text.endsWith("\n")) {

@@ -16,7 +16,7 @@ import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.RunSettings;
 import org.ftqueue.lab.clock.plan.RunPlan;
 import org.ftqueue.lab.spacetime.ShiViz;
-import org.ftqueue.text.TextFile;
+import org.ftqueue.text.TextReader;
 
 /**
  * The files of one run: {@code run.yaml} with its plan, {@code A.csv}, {@code B.csv} … with the events of each machine, and
@@ -123,7 +123,7 @@ public record RunDirectory(Path path) {
 
     private RunRecord record() throws IOException {
         Path file = path.resolve(RUN);
-        return RunRecordYaml.parse(file.toString(), TextFile.read(file));
+        return RunRecordYaml.parse(file.toString(), TextReader.readOwnFile(file));
     }
 
     /**

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.lab.clock.analysis.SweepPoint;
-import org.ftqueue.text.TextFile;
+import org.ftqueue.text.TextReader;
 
 /**
  * The results of a sweep as CSV: a line of names, then a line for each cell. No field needs quotes.
@@ -57,7 +57,7 @@ public final class SweepCsv {
      * @throws IllegalArgumentException that names the file and the line which is none
      */
     public static List<SweepPoint> read(Path file) throws IOException {
-        String text = TextFile.read(file);
+        String text = TextReader.readOwnFile(file);
         List<String> lines = text.lines().toList();
         if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
             throw new IllegalArgumentException(file + ":1: is not '" + HEADER + "'");

@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.queue.load;
 
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,7 @@ final class FileOptions {
     @Option(
             names = "--encoding",
             paramLabel = "CHARSET",
-            description = "Encoding, such as windows-1250 (default: UTF-8, UTF-16 or Windows-1252, as detected).")
+            description = "Encoding of a file without a byte-order mark, such as windows-1252 (default: utf-8).")
     private @Nullable String encoding;
 
     @Option(
@@ -53,7 +52,7 @@ final class FileOptions {
                 source,
                 rows,
                 Optional.ofNullable(groupFrom),
-                Optional.ofNullable(encoding).map(FileOptions::charset),
+                Optional.ofNullable(encoding).map(JobFile::charset),
                 Optional.ofNullable(separator).map(FileOptions::character),
                 noHeader ? Optional.of(JobFile.NO_HEADER) : Optional.ofNullable(headerLine));
     }
@@ -69,14 +68,6 @@ final class FileOptions {
             words.add("--no-header");
         }
         return words;
-    }
-
-    private static Charset charset(String name) {
-        try {
-            return Charset.forName(name);
-        } catch (IllegalArgumentException unknown) {
-            throw Failure.usage("'" + name + "' is not an encoding; examples are utf-8, windows-1250 and shift_jis");
-        }
     }
 
     private static String character(String typed) {

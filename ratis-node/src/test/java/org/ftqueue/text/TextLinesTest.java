@@ -12,9 +12,15 @@ import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,9 +28,12 @@ import java.util.stream.Stream;
 import org.ftqueue.Tier;
 import org.ftqueue.text.TextLines.End;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextLinesTest {
     private static final String MARK = "\uFEFF";
@@ -40,7 +49,9 @@ class TextLinesTest {
                 Arguments.of("with a mark", (MARK + "1\r\nGrüße").getBytes(UTF_8)),
                 Arguments.of("put together", (MARK + "1\n" + MARK + "Grüße\n").getBytes(UTF_8)),
                 Arguments.of("UTF-16", (MARK + "1\r\nGrüße\r\n").getBytes(UTF_16LE)),
-                Arguments.of("UTF-16, big-endian", (MARK + "1\nGrüße\n").getBytes(UTF_16BE)));
+                Arguments.of("UTF-16, big-endian", (MARK + "1\nGrüße\n").getBytes(UTF_16BE)),
+                Arguments.of("UTF-16, put together", (MARK + "1\n" + MARK + "Grüße\n").getBytes(UTF_16LE)),
+                Arguments.of("UTF-32", (MARK + "1\nGrüße\n").getBytes(Charset.forName("UTF-32LE"))));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -64,9 +75,7 @@ class TextLinesTest {
         for (Map.Entry<String, String> text : seen.entrySet()) {
             byte[] saved = text.getKey().getBytes(UTF_8);
             assertThat(new String(
-                            open(new ByteArrayInputStream(saved), End.THAT_OF_THE_TEXT)
-                                    .rest(),
-                            UTF_8))
+                            open(new ByteArrayInputStream(saved), End.LINE_FEED).rest(), UTF_8))
                     .isEqualTo(text.getValue());
         }
     }
@@ -92,7 +101,7 @@ class TextLinesTest {
     @Test
     void aLineThatIsTooLongIsRefusedBeforeItsEndIsRead() {
         ByteArrayInputStream in = new ByteArrayInputStream("x".repeat(1_000_000).getBytes(UTF_8));
-        assertThatThrownBy(new TextLines("notes.txt", in, End.LINE_FEED, 100)::next)
+        assertThatThrownBy(new TextLines(new TextReader("notes.txt", in), End.LINE_FEED, 100)::next)
                 .hasMessageContaining("longer than 100");
         assertThat(in.available()).isGreaterThan(900_000);
     }
@@ -112,7 +121,6 @@ class TextLinesTest {
                 .isInstanceOf(TextException.class)
                 .hasMessage("notes.txt, line 2: is not UTF-8 text; save it as UTF-8");
         assertThat(lines.next()).isEqualTo("c");
-        assertThat(lines.line()).isEqualTo(3);
     }
 
     @Test
@@ -132,46 +140,113 @@ class TextLinesTest {
                 units[2 + 2 * i] = (byte) (damaged.charAt(i) >> 8);
                 units[3 + 2 * i] = (byte) damaged.charAt(i);
             }
-            assertThatThrownBy(() -> lines(units, End.ANY)).hasMessageContaining("line 2: is not UTF-16 text");
+            assertThatThrownBy(() -> lines(units, End.ANY)).hasMessageContaining("line 2: is not UTF-16BE text");
         }
         assertThatThrownBy(() -> lines(new byte[] {(byte) 0xFF, (byte) 0xFE, 'a', 0, '\n', 0, 'b'}, End.ANY))
-                .hasMessageContaining("line 2: is not UTF-16 text");
+                .hasMessageContaining("line 2: is not UTF-16LE text");
     }
 
     @Test
     void aLineThatIsTooLongIsCutForThoseWhoRefuseItThemselves() throws IOException {
         byte[] saved = (MARK + "aaaa\r\n" + "b".repeat(200_000) + "\nc\n").getBytes(UTF_8);
-        TextLines lines = new TextLines("notes.txt", new ByteArrayInputStream(saved), End.LINE_FEED, 4);
+        TextLines lines = new TextLines(new TextReader("notes.txt", new ByteArrayInputStream(saved)), End.LINE_FEED, 4);
         assertThat(lines.nextBytes()).hasSize(4);
         assertThat(lines.nextBytes()).hasSizeBetween(5, 10);
         assertThat(lines.next()).isEqualTo("c");
-        TextLines refused = new TextLines("notes.txt", new ByteArrayInputStream(saved), End.ANY, 4);
+        TextLines refused = new TextLines(new TextReader("notes.txt", new ByteArrayInputStream(saved)), End.ANY, 4);
         assertThat(refused.next()).isEqualTo("aaaa");
         assertThatThrownBy(refused::next).hasMessage("notes.txt, line 2: is longer than 4 bytes");
-        assertThat(new TextLines("x", new ByteArrayInputStream(saved), End.ANY, 4).rest())
+        assertThat(new TextLines(new TextReader("x", new ByteArrayInputStream(saved)), End.ANY, 4).rest())
                 .hasSizeBetween(5, 16);
     }
 
-    /** Whoever reads lines as they come must get each before the next is written. */
-    @Test
-    void nothingIsReadBeforeItIsAskedFor() throws IOException {
-        List<String> written = new ArrayList<>(List.of("\uFEFFa\r", "\nb\r\n", "c\r\n"));
-        InputStream slow = new FilterInputStream(InputStream.nullInputStream()) {
-            @Override
-            public int read(byte[] bytes, int offset, int length) {
-                byte[] next =
-                        written.isEmpty() ? new byte[0] : written.remove(0).getBytes(UTF_8);
-                System.arraycopy(next, 0, bytes, offset, next.length);
-                return next.length == 0 ? -1 : next.length;
-            }
-        };
-        BufferedReader lines = TextLines.reader("standard input", slow);
-        assertThat(lines.readLine()).isEqualTo("a");
-        assertThat(written).hasSize(2);
+    /** A person who types, or a slow program, writes the next line only after the answer to this one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "q\n", "q\r", "ab\n", "ü\n", "abc\n", "version\n", MARK + "\n", MARK + "a\r"})
+    void aLineIsReturnedBeforeAnyMoreIsWritten(String first) throws IOException {
+        Pipe pipe = new Pipe();
+        BufferedReader lines = TextLines.reader("standard input", pipe);
+        pipe.write(first.getBytes(UTF_8));
+        assertThat(lines.readLine()).isEqualTo(first.replace(MARK, "").strip());
+        pipe.write("b\r".getBytes(UTF_8));
         assertThat(lines.readLine()).isEqualTo("b");
-        assertThat(written).hasSize(1);
+        pipe.write("\nc\n".getBytes(UTF_8));
         assertThat(lines.readLine()).isEqualTo("c");
-        assertThat(lines.readLine()).isNull();
+    }
+
+    /** Fails where a real pipe would block. */
+    private static final class Pipe extends ByteArrayInputStream {
+        Pipe() {
+            super(new byte[0]);
+        }
+
+        synchronized void write(byte[] bytes) {
+            assertThat(available()).isZero();
+            buf = bytes;
+            pos = 0;
+            count = bytes.length;
+        }
+
+        @Override
+        public synchronized int read(byte[] into, int offset, int length) {
+            assertThat(available()).as("bytes that a read finds").isPositive();
+            return super.read(into, offset, length);
+        }
+    }
+
+    @Test
+    void aMarkDecidesBeforeTheNamedEncoding() throws IOException {
+        Optional<Charset> western = Optional.of(Charset.forName("windows-1252"));
+        assertThat(named("7 €".getBytes(western.get()), western)).containsExactly("7 €");
+        for (Charset saved : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+            assertThat(named((MARK + "7 €").getBytes(saved), western)).containsExactly("7 €");
+            assertThat(named(MARK.getBytes(saved), western)).isEmpty();
+            assertThat(named("7\0€".getBytes(saved), Optional.of(saved))).containsExactly("7\0€");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            610ae9     |              | 2: is not UTF-8 text; save it as UTF-8, or name its encoding, as in --encoding windows-1252
+            610d620de9 |              | 3: is not UTF-8 text; save it as UTF-8, or name its encoding, as in --encoding windows-1252
+            0a610de282 |              | 2: is not UTF-8 text; save it as UTF-8, or name its encoding, as in --encoding windows-1252
+            0a81       | windows-1252 | 2: is not windows-1252 text; save it as UTF-8, or name another encoding with --encoding
+            efbbbfe9   | windows-1252 | 1: is not UTF-8 text; save it as UTF-8
+            fffe0a00feff0061 |        | 2: is not UTF-16LE text; save it as UTF-8
+            2d4e0a00   |              | 2: has a NUL character, as UTF-16 without a byte-order mark does; save it as UTF-8, or name its encoding, as in --encoding utf-16le
+            """)
+    void theOptionIsSuggestedWhereItCanHelp(String hex, String encoding, String message) {
+        Optional<Charset> given = Optional.ofNullable(encoding).map(Charset::forName);
+        assertThatThrownBy(() -> named(HexFormat.of().parseHex(hex), given)).hasMessage("notes.txt, line " + message);
+    }
+
+    @Test
+    void allLinesBeforeALateInvalidByteAreReturned() throws IOException {
+        byte[] saved = ("line\r\n".repeat(50_000) + "é é\r\nlast").getBytes(ISO_8859_1);
+        for (End lineEnd : End.values()) {
+            TextLines lines = open(new ByteArrayInputStream(saved), lineEnd);
+            for (int i = 0; i < 50_000; i++) {
+                assertThat(lines.next()).isEqualTo("line");
+            }
+            assertThatThrownBy(lines::next).hasMessageContaining("line 50001: is not UTF-8");
+            assertThat(all(lines)).containsExactly("last");
+        }
+    }
+
+    @Test
+    void aReplacementCharacterInTheFileIsValid() throws IOException {
+        assertThat(lines("\uFFFD\uD83D\uDFFF".getBytes(UTF_8), End.ANY)).containsExactly("\uFFFD\uD83D\uDFFF");
+    }
+
+    @Test
+    void aFileOfFtqueueMayEndInHalfACharacter(@TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("own"), HexFormat.of().parseHex("efbbbf610d0a62e282"));
+        assertThat(TextReader.readOwnFile(file)).isEqualTo("a\nb\uFFFD");
+    }
+
+    private static List<String> named(byte[] saved, Optional<Charset> encoding) throws IOException {
+        TextReader text = new TextReader("notes.txt", new ByteArrayInputStream(saved), encoding);
+        return all(new TextLines(text, End.LINE_FEED, LONGEST));
     }
 
     @Test
@@ -182,9 +257,8 @@ class TextLinesTest {
             String text = chance.ints(chance.nextInt(40), 0, parts.length)
                     .mapToObj(part -> parts[part])
                     .collect(Collectors.joining());
-            List<String> expected = new BufferedReader(new java.io.StringReader(text))
+            List<String> expected = new BufferedReader(new StringReader(text.replaceAll("(?m)^" + MARK + "+", "")))
                     .lines()
-                    .map(line -> line.startsWith(MARK) ? line.substring(1) : line)
                     .toList();
             var encoding = List.of(UTF_8, UTF_16LE, UTF_16BE).get(chance.nextInt(3));
             byte[] saved = (encoding == UTF_8 ? text : MARK + text).getBytes(encoding);
@@ -199,7 +273,7 @@ class TextLinesTest {
     }
 
     private static TextLines open(InputStream in, End lineEnd) {
-        return new TextLines("notes.txt", in, lineEnd, LONGEST);
+        return new TextLines(new TextReader("notes.txt", in), lineEnd, LONGEST);
     }
 
     private static List<String> lines(byte[] saved, End lineEnd) throws IOException {
