@@ -68,7 +68,8 @@ public final class TextReader extends Reader {
     public static String readOwnFile(Path file) throws IOException {
         StringWriter all = new StringWriter();
         // Not a channel, which an interrupt closes.
-        try (Reader reader = new TextReader(file.toString(), new FileInputStream(file.toFile()))) {
+        try (Reader reader = new TextReader(
+                file.toString(), new FileInputStream(file.toFile()), Optional.of(StandardCharsets.UTF_8))) {
             char[] part = new char[1 << 12];
             for (int count = 0; count >= 0; ) {
                 try {

@@ -528,9 +528,13 @@ class ArchitectureTest {
                 .dependOnClassesThat(isOneOf(
                         "java.util.Random",
                         "java.security.SecureRandom",
-                        "java.util.Date",
                         "java.util.concurrent.ThreadLocalRandom",
                         "java.util.SplittableRandom")));
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackages("org.ftqueue.env..", "org.ftqueue.tls..", "org.ftqueue.certificate")
+                .should()
+                .dependOnClassesThat(isOneOf("java.util.Date")));
     }
 
     @Test

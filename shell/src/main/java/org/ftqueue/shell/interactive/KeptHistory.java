@@ -54,7 +54,7 @@ final class KeptHistory extends DefaultHistory {
         byte[] whole = Files.readAllBytes(file);
         byte[] kept = TextReader.readOwnFile(file)
                 .lines()
-                .filter(line -> ENTRY.matcher(line).lookingAt() && !TextLines.isDamaged(line))
+                .filter(line -> ENTRY.matcher(line).lookingAt() && !TextLines.isDamaged(line) && line.indexOf(0) < 0)
                 .map(line -> line + "\n")
                 .collect(Collectors.joining())
                 .getBytes(StandardCharsets.UTF_8);
