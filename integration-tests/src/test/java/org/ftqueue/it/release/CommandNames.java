@@ -26,23 +26,26 @@ final class CommandNames {
     private static final String ANY_NUMBER = "*";
 
     private final SortedMap<String, String> names = new TreeMap<>();
+    private final boolean withHidden;
 
-    private CommandNames() {}
+    private CommandNames(boolean withHidden) {
+        this.withHidden = withHidden;
+    }
 
-    static SortedMap<String, String> of(CommandLine root) {
-        CommandNames all = new CommandNames();
+    static SortedMap<String, String> of(CommandLine root, boolean withHidden) {
+        CommandNames all = new CommandNames(withHidden);
         all.add("ftq", root);
         return all.names;
     }
 
     private void add(String path, CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
-        if (spec.usageMessage().hidden()) {
+        if (spec.usageMessage().hidden() && !withHidden) {
             return;
         }
         names.put(path, meaning(spec));
         for (OptionSpec option : spec.options()) {
-            if (!option.inherited() && !option.hidden()) {
+            if (!option.inherited() && (withHidden || !option.hidden())) {
                 for (String name : option.names()) {
                     names.put(path + " " + name, meaning(option));
                 }

@@ -21,8 +21,9 @@ import org.ftqueue.shell.environment.Terminal;
 import org.ftqueue.text.TextLines;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
-/** Every name that people's scripts, files and dashboards have from a release still means the same. */
+/** Every name that people's scripts, files and dashboards have from the previous release still means the same. */
 class ReleasedNamesTest {
     private static final Path DOCS = Path.of("..", "ratis-node", "docs");
 
@@ -62,7 +63,10 @@ class ReleasedNamesTest {
                 Terminal.NONE,
                 Map.of("HOME", home.toString()),
                 Optional.empty());
-        Releases.check("commands.txt", CommandNames.of(FtqRoot.tree(environment)), CommandNames::keeps);
+        // A hidden name still works, and the next release does not promise it.
+        CommandLine root = FtqRoot.tree(environment);
+        Releases.write(Releases.ofThisBuild("commands.txt"), CommandNames.of(root, false));
+        Releases.check("commands.txt", name -> true, CommandNames.of(root, true), CommandNames::keeps);
     }
 
     /** Labels may be added: a query that does not name them goes on. An untyped metric has the same series as a gauge. */

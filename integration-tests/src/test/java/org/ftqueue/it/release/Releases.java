@@ -94,7 +94,7 @@ public final class Releases {
         ChangeLog.ofThisVersion().assertLists(breaks);
     }
 
-    private static void write(Path file, SortedMap<String, String> names) {
+    static void write(Path file, SortedMap<String, String> names) {
         List<String> lines = new ArrayList<>();
         names.forEach((name, meaning) -> lines.add(name + MEANS + meaning));
         try {
