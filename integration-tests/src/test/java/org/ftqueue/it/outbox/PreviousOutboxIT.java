@@ -60,8 +60,10 @@ class PreviousOutboxIT {
 
     private static URLClassLoader librariesOfThePreviousRelease() throws Exception {
         List<URL> jars = new ArrayList<>();
-        for (Path jar : Release.PREVIOUS.distribution(System.out::println).jars("")) {
-            jars.add(jar.toUri().toURL());
+        for (String prefix : List.of("ftqueue-client-", "ftqueue-outbox-", "netty-")) {
+            for (Path jar : Release.PREVIOUS.distribution(System.out::println).jars(prefix)) {
+                jars.add(jar.toUri().toURL());
+            }
         }
         return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
