@@ -6,6 +6,7 @@ import static org.ftqueue.client.UnreliableCluster.QUEUE;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +162,7 @@ class WorkerFailuresTest extends WorkerFixture {
     @ParameterizedTest
     @EnumSource(names = {"NOT_YET", "UNKNOWN"})
     void aRefusalForTheLevelOrAnUnknownReasonNeverUsesUpAnAttempt(Reason reason) {
+        cluster.tellTimeOfDay();
         allowDeliveries(1);
         push("early", "good");
         work(JOBS, 1, item -> {
@@ -174,6 +176,23 @@ class WorkerFailuresTest extends WorkerFixture {
         assertThat(heard)
                 .filteredOn(line -> line.startsWith("returned early"))
                 .hasSizeGreaterThan(2 * Excuses.MOST_FOR_AN_ITEM);
+    }
+
+    @Test
+    void whatASequencerGroupCanNeverDoUsesUpAttempts() {
+        allowDeliveries(1);
+        push("timed");
+        work(JOBS, 1, item -> {
+            if (item.text().equals("timed")) {
+                item.push(new QueueCommand.Push(
+                        RESULTS, List.of(item.bytes()), PushOptions.NONE.at(Instant.ofEpochSecond(1))));
+            }
+        });
+        cluster.pass(SECOND);
+        push("good");
+        cluster.pass(MINUTE);
+
+        assertThat(heard).contains("done good", "dead timed in jobs.dead");
     }
 
     @Test

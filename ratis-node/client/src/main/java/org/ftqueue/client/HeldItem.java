@@ -305,7 +305,7 @@ final class HeldItem {
     }
 
     void failed(Throwable thrown) {
-        decide(RunEvent.of(thrown, overdue));
+        decide(RunEvent.of(thrown, overdue, isInGroup()));
     }
 
     void interrupted(Throwable why) {
@@ -320,10 +320,15 @@ final class HeldItem {
         }
         boolean first = attempts.refusal.isEmpty();
         attempts.refusal = Optional.of(refusal);
-        decide(RunEvent.of(refusal, attempts.request.current(), !handled));
+        decide(RunEvent.of(refusal, attempts.request.current(), !handled, isInGroup()));
         if (first && state == State.WAITING) {
             extend();
         }
+    }
+
+    /** Only a sequencer group delivers without a time of day. */
+    private boolean isInGroup() {
+        return item.takenAt().isEmpty();
     }
 
     private void decide(RunEvent event) {

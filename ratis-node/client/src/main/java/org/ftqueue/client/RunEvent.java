@@ -47,13 +47,13 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
     }
 
     /** Classifies what a handler has thrown. */
-    static RunEvent of(Throwable thrown, boolean overdue) {
+    static RunEvent of(Throwable thrown, boolean overdue, boolean inGroup) {
         Cause ofTheJob = overdue ? Cause.TIMED_OUT : Cause.FAILED;
         if (thrown instanceof RemoteWork.AttemptFailure remote) {
             OptionalLong asked =
                     remote.delay.stream().mapToLong(Duration::toMillis).findAny();
             return new RunEvent(remote.blame == Blame.JOB ? ofTheJob : Cause.WORKER_FAULT, thrown, remote.blame, asked);
-        } else if (hasNobodysFault(thrown)) {
+        } else if (hasNobodysFault(thrown, inGroup)) {
             return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.NOBODY, OptionalLong.empty());
         } else if (thrown instanceof WorkerFaultException fault && fault.isIntermittent()) {
             return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.APPLICATION, OptionalLong.empty());
@@ -63,22 +63,25 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
         return new RunEvent(thrown instanceof PermanentFailureException ? Cause.PERMANENT : ofTheJob, thrown);
     }
 
-    /** A reason that this version does not know may be as harmless as a low level, so it uses up no delivery either. */
-    private static boolean isNobodysFault(Reason reason) {
-        return reason == Reason.NOT_YET || reason == Reason.UNKNOWN;
+    /**
+     * A reason that this version does not know may be as harmless as a low level, so it uses up no delivery either. A sequencer group says
+     * NOT_YET to what it can never do.
+     */
+    private static boolean isNobodysFault(Reason reason, boolean inGroup) {
+        return (reason == Reason.NOT_YET && !inGroup) || reason == Reason.UNKNOWN;
     }
 
     /** Returns whether the handler has let such a refusal escape, also as the cause of another exception. */
-    private static boolean hasNobodysFault(Throwable thrown) {
+    private static boolean hasNobodysFault(Throwable thrown, boolean inGroup) {
         return !(thrown instanceof PermanentFailureException)
                 && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                         .limit(MOST_CAUSES)
-                        .anyMatch(cause ->
-                                cause instanceof RejectedException refusal && isNobodysFault(refusal.reason()));
+                        .anyMatch(cause -> cause instanceof RejectedException refusal
+                                && isNobodysFault(refusal.reason(), inGroup));
     }
 
     /** Classifies the final refusal of an acknowledgement or a checkpoint whose lease is not known to be lost. */
-    static RunEvent of(Outcome.Rejected refusal, QueueCommand request, boolean checkpoint) {
+    static RunEvent of(Outcome.Rejected refusal, QueueCommand request, boolean checkpoint, boolean inGroup) {
         if (checkpoint && refusal.reason() == Reason.TOO_LARGE) {
             return new RunEvent(Cause.PERMANENT, new PermanentFailureException(refusal.hint()));
         }
@@ -90,7 +93,7 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
         String remedy = refusal.detail(MissingRight.class).map(Grants::remedy).orElse("") + repairOf(refusal, request);
         RuntimeException why = new RejectedException(
                 new Outcome.Rejected(refusal.position(), refusal.reason(), refusal.hint() + remedy, refusal.details()));
-        return isNobodysFault(refusal.reason())
+        return isNobodysFault(refusal.reason(), inGroup)
                 ? new RunEvent(cause, FailureText.withoutFrames(why), Blame.NOBODY, OptionalLong.empty())
                 : new RunEvent(cause, FailureText.withoutFrames(why));
     }

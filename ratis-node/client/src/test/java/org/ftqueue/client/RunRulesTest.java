@@ -61,7 +61,7 @@ class RunRulesTest {
         assertThat(rows(3)).isNotEmpty().allSatisfy(row -> {
             var refusal = new Outcome.Rejected(Optional.empty(), Reason.valueOf(row[0]), "no");
             assertThat(Stream.of(false, true)
-                            .map(checkpoint -> RunEvent.of(refusal, request, checkpoint)
+                            .map(checkpoint -> RunEvent.of(refusal, request, checkpoint, false)
                                     .cause()
                                     .name()))
                     .containsExactly(row[1], row[2]);
@@ -96,7 +96,7 @@ class RunRulesTest {
     void nobodyIsBlamedForAnUnknownReason() {
         var refusal = new Outcome.Rejected(Optional.empty(), Reason.UNKNOWN, "no");
         for (boolean checkpoint : new boolean[] {false, true}) {
-            RunEvent event = RunEvent.of(refusal, new QueueCommand.Acknowledge(new Lease(1, 1, 1)), checkpoint);
+            RunEvent event = RunEvent.of(refusal, new QueueCommand.Acknowledge(new Lease(1, 1, 1)), checkpoint, false);
             assertThat(event.cause()).isEqualTo(RunRules.Cause.WORKER_FAULT);
             assertThat(event.blame()).isEqualTo(RemoteWork.Blame.NOBODY);
         }
