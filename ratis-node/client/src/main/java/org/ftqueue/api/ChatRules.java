@@ -5,8 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Who may chat. The right to chat is kept apart from {@link Rights}, because clients of FTQueue 0.2.0 cannot read a grant that has a
- * further right.
+ * Who may chat. The right to chat is kept apart from {@link Rights}.
  *
  * @param clients names of the clients that have the right, in ascending order; admins have it without being named
  */
@@ -21,7 +20,7 @@ public record ChatRules(Mode mode, List<String> clients) {
     public enum Mode {
         /** Chat needs the right while access control is on. */
         ON(1),
-        /** Every client may chat, also while access control is on. Always so below level 3. */
+        /** Every client may chat, also while access control is on. */
         OPEN(2),
         /** Nobody may chat, also while access control is off. Accounts and messages are kept. */
         OFF(3),

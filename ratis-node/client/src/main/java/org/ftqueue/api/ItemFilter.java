@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param match text that the body, an attribute's name or value, the failure's reason, or the holder must contain, with the same
  *              case; empty for all items
  * @param id    only this item, which is found without a search
- * @param failed only items that have a failure. From level 4 on
- * @param group only the items of exactly this group, which a fair queue finds without a search. From level 6 on
+ * @param failed only items that have a failure
+ * @param group only the items of exactly this group, which a fair queue finds without a search
  */
 public record ItemFilter(
         Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed, Optional<Label> group) {

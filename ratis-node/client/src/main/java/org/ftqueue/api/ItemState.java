@@ -13,7 +13,7 @@ public enum ItemState {
     DELAYED(3),
     /** It is in the dead-letter queue of this queue. Seen from that queue, it has one of the other states. */
     DEAD(4),
-    /** It was acknowledged, and its queue keeps it. A listing has such items only if it asks for them. From level 4 on. */
+    /** It was acknowledged, and its queue keeps it. A listing has such items only if it asks for them. */
     DONE(5),
     /** A state of a newer node that this version does not know. Only replies have it; a node refuses it in a filter. */
     UNKNOWN(255);

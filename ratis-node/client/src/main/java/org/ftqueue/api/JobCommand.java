@@ -3,7 +3,7 @@ package org.ftqueue.api;
 import java.util.List;
 import java.util.Objects;
 
-/** The commands for long jobs, from level 6 on, and for repairs. */
+/** The commands for long jobs and for repairs. */
 public sealed interface JobCommand extends QueueCommand.OnJob {
 
     /**
@@ -79,7 +79,7 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
 
     /**
      * Retries dead letters with new bodies, or deletes failed jobs, each only if it is still as it was seen. Answer: a {@link Verdict}
-     * for each job. If one body does not fit its job or its queue, nothing is done. From level 7 on.
+     * for each job. If one body does not fit its job or its queue, nothing is done.
      *
      * @param queue the queue that they failed in, or its dead-letter queue
      */
@@ -143,7 +143,7 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
 
     /**
      * In a transaction, lets the pushes and batch commands that follow it run only once for this serial. They are skipped if an earlier
-     * transaction had it, and each then answers {@link QueueCommand#STORED_BEFORE}. Answer: 1 if they have run, else 0. From level 7 on.
+     * transaction had it, and each then answers {@link QueueCommand#STORED_BEFORE}. Answer: 1 if they have run, else 0.
      *
      * @param serial positive. The cluster remembers ranges, so count up from a random number
      * @param steps how many operations it guards. With 0 it stands alone, and proposes the serial as {@link SentReport#setId}

@@ -10,13 +10,12 @@ import java.util.Optional;
  * @param delayMillis how long they are not ready
  * @param key         if set, nothing is stored while the queue remembers an earlier push with this key
  * @param keyMillis   how long the key is remembered; 0 without one
- * @param attributes  of each item. From level 3 on, as all that follow
+ * @param attributes  of each item
  * @param dueAt       the time of day until which they are not ready, at most 366 days ahead; rounded up to a millisecond
  * @param ttlMillis   time to live: how long they may be ready without being delivered; 0 for no limit
  * @param group       of the items of one group, one is leased at a time, in the order of their pushes. In a fair queue it is the
  *                    tenant, whose items may run at once
- * @param unique      if set, nothing is stored while an item with this key waits in the queue for its first delivery. From level 4 on,
- *                    as all that follow
+ * @param unique      if set, nothing is stored while an item with this key waits in the queue for its first delivery
  * @param replace     whether that item gets the body and the attributes of this push; it keeps its time, its place and its group
  * @param batch       of which the items are members
  */
@@ -67,7 +66,7 @@ public record PushOptions(
         }
     }
 
-    /** Options that a cluster accepts from level 2 on. */
+    /** Options with only a delay and a key. */
     public PushOptions(long delayMillis, Optional<Label> key, long keyMillis) {
         this(
                 delayMillis,

@@ -41,7 +41,7 @@ public sealed interface QueueCommand {
     /**
      * Adds at the tail, all items or none. Answer: how many ready items the queue holds now, or {@link #STORED_BEFORE}.
      *
-     * @param options from level 2 on, if there are any; see {@link PushOptions#needsLevel3}
+     * @param options of each item
      */
     record Push(QueueRef queue, List<byte[]> items, PushOptions options) implements QueueCommand {
         public Push(QueueRef queue, List<byte[]> items) {
@@ -74,7 +74,7 @@ public sealed interface QueueCommand {
 
     /**
      * Takes items from the head of one queue and adds them at the tail of another, in their order, in one step. Answer: how
-     * many; fewer than {@code count} if there are no more or they would pass {@link #MAX_BATCH_BYTES}. From level 2 on.
+     * many; fewer than {@code count} if there are no more or they would pass {@link #MAX_BATCH_BYTES}.
      */
     record Move(QueueRef from, QueueRef to, int count) implements QueueCommand {
         public Move {
@@ -87,7 +87,7 @@ public sealed interface QueueCommand {
     /** Answer: nothing. */
     record SetLimits(QueueLimits limits) implements QueueCommand {}
 
-    /** Changes the given limits, and leaves the others. Answer: the {@link QueueLimits} afterwards. From level 7 on. */
+    /** Changes the given limits, and leaves the others. Answer: the {@link QueueLimits} afterwards. */
     record ChangeLimits(OptionalInt maxQueues, OptionalLong maxItemsPerQueue, OptionalLong maxBytesPerQueue)
             implements QueueCommand {
         public ChangeLimits {
@@ -107,11 +107,11 @@ public sealed interface QueueCommand {
         }
     }
 
-    // ---- from level 2 on: items that stay until their work is done
+    // ---- items that stay until their work is done
 
     /**
      * Gives the first ready items of the first of these queues that has any. Answer: {@link LeasedItem}s, as many as a pop
-     * would give if their leases fit the answer too, and at level 2 at most 2,051. They keep their places and are not ready until the lease ends.
+     * would give if their leases fit the answer too. They keep their places and are not ready until the lease ends.
      *
      * @param leaseMillis 0 to remove the items at once
      */
@@ -172,7 +172,7 @@ public sealed interface QueueCommand {
 
     /**
      * Does all of these in order, or none. Answer: their answers. Pushes, pops, takes and settlements may stand in it. A take that
-     * finds no item answers none, and refuses nothing: so one request settles an item and takes the next. From level 4 on, it can
+     * finds no item answers none, and refuses nothing: so one request settles an item and takes the next. It can
      * also open and close batches.
      */
     record Transaction(List<QueueCommand> operations) implements QueueCommand {
@@ -187,7 +187,7 @@ public sealed interface QueueCommand {
     /** Answer: nothing. */
     record SetOptions(QueueRef queue, QueueOptions options) implements QueueCommand {}
 
-    // ---- from level 3 on: items with records
+    // ---- items with records
 
     /** A push that answers {@link Pushed}. */
     record PushForIds(Push push) implements QueueCommand {}
@@ -280,7 +280,7 @@ public sealed interface QueueCommand {
      * Changes those {@link QueueSettings} and {@link QueueOptions} that are given, in one step. Answer: nothing.
      *
      * @param options       replaces both options
-     * @param singleOptions changes each option alone, from level 7 on; not together with {@code options}
+     * @param singleOptions changes each option alone, not together with {@code options}
      */
     record Configure(
             QueueRef queue,
@@ -355,7 +355,7 @@ public sealed interface QueueCommand {
                     QueueOptions.Change.NONE);
         }
 
-        /** Returns this change together with one of the settings for groups, which needs level 5. */
+        /** Returns this change together with one of the settings for groups. */
         public Configure with(Fairness.Change change) {
             return new Configure(
                     queue,
@@ -370,7 +370,7 @@ public sealed interface QueueCommand {
                     singleOptions);
         }
 
-        /** Returns this change with these options instead of its own. It needs level 7 if exactly one of them is given. */
+        /** Returns this change with these options instead of its own. */
         public Configure withOptions(QueueOptions.Change change) {
             return change.isWhole()
                     ? withOptions(Optional.of(change.appliedTo(QueueOptions.DEFAULT)), QueueOptions.Change.NONE)
@@ -411,7 +411,7 @@ public sealed interface QueueCommand {
      * Adds a schedule, whose queue must exist. Answer: 1, or 0 if an equal one exists and stays as it is.
      *
      * @param replace whether it takes the place of a schedule of that name; if not, a different one is {@link Reason#SCHEDULE_EXISTS}
-     * @param fromFile marks it as declared by a file of definitions, until it is removed. From level 7 on
+     * @param fromFile marks it as declared by a file of definitions, until it is removed
      */
     record AddSchedule(ScheduleDefinition schedule, boolean replace, boolean fromFile) implements QueueCommand {
         /** A schedule that no file declares. */
@@ -429,7 +429,7 @@ public sealed interface QueueCommand {
 
     /**
      * Stops the pushes of a schedule until {@link ResumeSchedule}; a replacement keeps the pause. Answer: 1, or 0 if it was paused
-     * already, or {@link Reason#NO_SUCH_SCHEDULE}. From level 8 on.
+     * already, or {@link Reason#NO_SUCH_SCHEDULE}.
      */
     record PauseSchedule(String name) implements QueueCommand {
         public PauseSchedule {
@@ -439,7 +439,7 @@ public sealed interface QueueCommand {
 
     /**
      * Lets a schedule push again from its next due time; the due times of the pause are skipped. Answer: 1, or 0 if it was not paused,
-     * or {@link Reason#NO_SUCH_SCHEDULE}. From level 8 on.
+     * or {@link Reason#NO_SUCH_SCHEDULE}.
      */
     record ResumeSchedule(String name) implements QueueCommand {
         public ResumeSchedule {
@@ -447,7 +447,7 @@ public sealed interface QueueCommand {
         }
     }
 
-    // ---- from level 4 on: results and batches
+    // ---- results and batches
 
     /**
      * An acknowledgement with a result. Answer: 1 if the result is kept; 0 if the queue keeps no done items, or space is short.
@@ -478,7 +478,7 @@ public sealed interface QueueCommand {
     /** Removes a batch, with its follow-up unless that was pushed. The members stay. Answer: nothing. */
     record RemoveBatch(Label name) implements QueueCommand {}
 
-    // ---- from level 5 on: fair queues
+    // ---- fair queues
 
     /** Sets the given overrides of a group of a fair queue, also for its backlog, and leaves its others. Answer: nothing. */
     record SetGroup(QueueRef queue, Label group, GroupOverrides overrides) implements QueueCommand {
@@ -549,22 +549,22 @@ public sealed interface QueueCommand {
             }
         }
 
-        /** Answer: a {@link QueueDetails.Page} of queues in order of their ids. From level 2 on. */
+        /** Answer: a {@link QueueDetails.Page} of queues in order of their ids. */
         record ListDetails(ListQueues queues) implements Query {}
 
-        /** Answer: the {@link QueueDetails} of one queue. From level 2 on. */
+        /** Answer: the {@link QueueDetails} of one queue. */
         record Details(QueueRef queue) implements Query {}
 
         /**
          * Answer: the {@link QueuedItem}, also if it is dead or done; or {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. The end of
-         * a body is cut if it exceeds {@link Item#MAX_BYTES} together with the result. From level 4 on.
+         * a body is cut if it exceeds {@link Item#MAX_BYTES} together with the result.
          */
         record Status(QueueRef queue, ItemId id) implements Query {}
 
-        /** Answer: a {@link BatchInfo}, or {@link Reason#NO_SUCH_BATCH}. From level 4 on. */
+        /** Answer: a {@link BatchInfo}, or {@link Reason#NO_SUCH_BATCH}. */
         record ShowBatch(Label name) implements Query {}
 
-        /** Asks for up to {@link #MAX_PAGE} serials of {@link JobCommand.SendOnce}. Answer: {@link SentReport}. From level 7 on. */
+        /** Asks for up to {@link #MAX_PAGE} serials of {@link JobCommand.SendOnce}. Answer: {@link SentReport}. */
         record Sent(List<Long> serials) implements Query {
             public Sent {
                 serials = List.copyOf(serials);
@@ -576,13 +576,13 @@ public sealed interface QueueCommand {
         }
 
         /**
-         * Answer: a {@link BatchInfo.Page}. From level 4 on.
+         * Answer: a {@link BatchInfo.Page}.
          *
          * @param after list the names that follow this one; empty for the first page
          */
         record ListBatches(Optional<Label> after) implements Query {}
 
-        /** Answer: a {@link GroupInfo.Page} with the largest groups of a fair queue, or {@code only} this one. From level 5 on. */
+        /** Answer: a {@link GroupInfo.Page} with the largest groups of a fair queue, or {@code only} this one. */
         record ListGroups(QueueRef queue, int count, Optional<Label> only) implements Query {
             public ListGroups {
                 if (count < 1 || count > MAX_PAGE) {
@@ -594,11 +594,11 @@ public sealed interface QueueCommand {
         /** Answer: the {@link QueueLimits} in force. */
         record Limits() implements Query {}
 
-        /** As {@link Details}, with the queue's settings. From level 3 on. */
+        /** As {@link Details}, with the queue's settings. */
         record Describe(QueueRef queue) implements Query {}
 
         /**
-         * Answer: a {@link ScheduleInfo.Page}. From level 3 on.
+         * Answer: a {@link ScheduleInfo.Page}.
          *
          * @param after list the names that follow this one; empty for the first page
          */
@@ -613,11 +613,11 @@ public sealed interface QueueCommand {
             }
         }
 
-        /** As {@link ListDetails}, with the settings of each queue. From level 3 on. */
+        /** As {@link ListDetails}, with the settings of each queue. */
         record DescribeAll(ListQueues queues) implements Query {}
 
         /**
-         * Answer: an {@link ItemPage}. From level 3 on.
+         * Answer: an {@link ItemPage}.
          *
          * @param from      empty for the first page
          * @param count     most items of the page

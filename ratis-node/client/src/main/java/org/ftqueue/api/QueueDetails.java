@@ -17,11 +17,10 @@ import org.ftqueue.api.RecentJobs.Percentiles;
  * @param delayed           items that become ready later
  * @param dead              items in its dead-letter queue, without those that are known to come from other queues
  * @param oldestReadyMillis how long the oldest ready item has been ready; 0 if there is none
- * @param settings          the defaults if the cluster is below level 3
+ * @param settings          the queue's own settings
  * @param groups            how many groups have items, with the items that have no group as one; 0 unless the queue is fair
- * @param unconverted       how many items from before the queue became fair have yet to join the turns; 0 from nodes before 0.7.0
- * @param orphaned          how many of its items are dead letters of a queue that has another dead-letter queue by now, or is gone;
- *                          0 from nodes before 0.7.0
+ * @param unconverted       how many items from before the queue became fair have yet to join the turns
+ * @param orphaned          how many of its items are dead letters of a queue that has another dead-letter queue by now, or is gone
  */
 public record QueueDetails(
         QueueSummary summary,

@@ -1,7 +1,7 @@
 package org.ftqueue.api;
 
 /**
- * What became of the items of one queue, since it was created or the cluster reached level 4.
+ * What became of the items of one queue.
  *
  * @param failed      attempts that ended with a counted release, a rejection or an expired lease
  * @param dropped     items that were deleted at the end of their time to live or retention period, or with a lost chunk
@@ -11,6 +11,6 @@ package org.ftqueue.api;
  */
 public record QueueOutcomes(
         long acknowledged, long failed, long deadLettered, long dropped, long done, long doneEvicted, long cancelled) {
-    /** Of a new queue, and of every queue below level 4. */
+    /** Of a new queue. */
     public static final QueueOutcomes NONE = new QueueOutcomes(0, 0, 0, 0, 0, 0, 0);
 }

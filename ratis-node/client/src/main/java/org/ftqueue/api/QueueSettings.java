@@ -3,7 +3,7 @@ package org.ftqueue.api;
 import java.util.Objects;
 
 /**
- * The settings of one queue that begin at level 3.
+ * The settings of one queue.
  *
  * @param paused      whether it delivers nothing
  * @param dropExpired whether items whose time to live ends are dropped, instead of becoming dead letters
@@ -11,8 +11,8 @@ import java.util.Objects;
  * @param maxBytes    most bytes of bodies and attributes in it; likewise
  * @param rate        most deliveries in a period, by take and pop together
  * @param maxLeased   most items that are leased at once; 0 for no limit
- * @param keepDoneMillis how long acknowledged items are kept with their results; 0 for not at all. From level 4 on
- * @param fairness    whether its groups take turns, and their limits. From level 5 on
+ * @param keepDoneMillis how long acknowledged items are kept with their results; 0 for not at all
+ * @param fairness    whether its groups take turns, and their limits
  */
 public record QueueSettings(
         boolean paused,
@@ -23,7 +23,7 @@ public record QueueSettings(
         int maxLeased,
         long keepDoneMillis,
         Fairness fairness) {
-    /** Of a new queue, and of every queue below level 3. */
+    /** Of a new queue. */
     public static final QueueSettings DEFAULT = new QueueSettings(false, false, 0, 0, Rate.NONE, 0);
 
     /** @throws IllegalArgumentException if a limit is negative */

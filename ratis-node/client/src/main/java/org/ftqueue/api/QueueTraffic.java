@@ -9,8 +9,8 @@ import java.util.OptionalDouble;
  *
  * @param waiting         consumers that wait at this node for an item
  * @param pushesPerSecond items pushed, mean of the last 10 to 20 seconds
- * @param popsPerSecond   items popped, acknowledged or moved away, as well; from level 4 on, without those that were dead-lettered
- * @param diagnosis       empty from nodes before 0.9.0, and below level 3
+ * @param popsPerSecond   items popped, acknowledged or moved away, as well, without those that were dead-lettered
+ * @param diagnosis       empty if the node has made none, as in a sequencer group
  */
 public record QueueTraffic(
         int waiting,

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An item with its record. Times of day are those of the cluster's leader. They are empty for events before level 3, and in a
+ * An item with its record. Times of day are those of the cluster's leader. They are empty if they are not known, and in a
  * sequencer group.
  *
  * @param queue      where it is now; for a dead letter, the dead-letter queue
@@ -82,7 +82,7 @@ public record QueuedItem(
      * Why an attempt failed.
      *
      * @param reason what the worker said; or else {@link #RELEASED}, {@link #REJECTED}, {@link #LEASE_EXPIRED} or {@link #EXPIRED}
-     * @param worker who held the item; empty if nobody did, or it was delivered below level 3
+     * @param worker who held the item; empty if nobody did, or that is not known
      * @param queue  in which it failed; a retry returns a dead letter to it
      * @param deliveries how often it had been delivered there
      */
@@ -102,7 +102,7 @@ public record QueuedItem(
         /** Nobody took the item within its time to live. */
         public static final String EXPIRED = "expired";
 
-        /** The item was cancelled. Clients before 0.6.0 see only this reason. */
+        /** The item was cancelled. */
         public static final String CANCELLED = "cancelled";
     }
 }

@@ -421,7 +421,7 @@ public final class FtqClient implements AutoCloseable {
         return query(ManagementOps.DESCRIBE_ALL, new QueueCommand.Query.DescribeAll(list));
     }
 
-    // ---- items with records, from level 3 on
+    // ---- items with records
 
     /** As {@link #push(QueueRef, List, PushOptions)}, and returns the ids of the items. */
     public CompletableFuture<Pushed> pushForIds(QueueRef queue, List<byte[]> items, PushOptions options) {
@@ -483,13 +483,13 @@ public final class FtqClient implements AutoCloseable {
 
     /**
      * Stops the pushes of a schedule until it is resumed, even if it is added again or replaced. Returns false if it was paused
-     * already. From level 8 on.
+     * already.
      */
     public CompletableFuture<Boolean> pauseSchedule(String name) {
         return call(ScheduleOps.PAUSE_SCHEDULE, new QueueCommand.PauseSchedule(name), changed -> changed > 0);
     }
 
-    /** Lets a schedule push again from its next due time, without catching up. Returns false if it was not paused. From level 8 on. */
+    /** Lets a schedule push again from its next due time, without catching up. Returns false if it was not paused. */
     public CompletableFuture<Boolean> resumeSchedule(String name) {
         return call(ScheduleOps.RESUME_SCHEDULE, new QueueCommand.ResumeSchedule(name), changed -> changed > 0);
     }
@@ -519,12 +519,12 @@ public final class FtqClient implements AutoCloseable {
         return call(ItemOps.RETRY, new QueueCommand.RetryItems(queue, ids));
     }
 
-    /** As {@link #retry}, and drops the checkpoints of the retried items. From level 6 on. */
+    /** As {@link #retry}, and drops the checkpoints of the retried items. */
     public CompletableFuture<List<Optional<ItemState>>> retryFromStart(QueueRef queue, List<ItemId> ids) {
         return call(JobOps.RETRY_FROM_START, new JobCommand.RetryFromStart(queue, ids));
     }
 
-    /** Ends ready, delayed and leased items, but no dead letters; the result is as that of {@link #delete}. From level 6 on. */
+    /** Ends ready, delayed and leased items, but no dead letters; the result is as that of {@link #delete}. */
     public CompletableFuture<List<Optional<ItemState>>> cancel(QueueRef queue, List<ItemId> ids) {
         return call(JobOps.CANCEL, new JobCommand.Cancel(queue, ids));
     }
@@ -554,7 +554,7 @@ public final class FtqClient implements AutoCloseable {
         return call(ManagementOps.CONFIGURE, changes);
     }
 
-    /** Returns an item, also a dead or done one; else {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. From level 4 on. */
+    /** Returns an item, also a dead or done one; else {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. */
     public CompletableFuture<QueuedItem> status(QueueRef queue, ItemId id) {
         return query(JobOps.STATUS, new QueueCommand.Query.Status(queue, id));
     }
@@ -569,12 +569,12 @@ public final class FtqClient implements AutoCloseable {
         return EndWait.ofItem(dispatcher, new QueueCommand.Query.Status(queue, id), wait);
     }
 
-    /** Returns the operations on batches. From level 4 on. */
+    /** Returns the operations on batches. */
     public Batches batches() {
         return new Batches(this);
     }
 
-    /** Returns the operations on the groups of a fair queue. From level 5 on. */
+    /** Returns the operations on the groups of a fair queue. */
     public Groups groups(QueueRef queue) {
         return new Groups(this, queue);
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves each committed row of the {@link Outbox} to the cluster once. Any number of relays may serve one database. The client needs the
- * rights read, push, take and manage on {@link Outbox#checkpointQueue}, and a cluster at level 3 or above. Thread-safe.
+ * rights read, push, take and manage on {@link Outbox#checkpointQueue}. Thread-safe.
  */
 public final class OutboxRelay implements AutoCloseable {
     static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());

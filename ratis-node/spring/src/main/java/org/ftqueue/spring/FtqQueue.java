@@ -78,13 +78,13 @@ public final class FtqQueue {
         return with(SAME, Optional.empty(), OptionalInt.of(count));
     }
 
-    /** Keeps acknowledged jobs with their results for this time. Zero deletes those that are kept. Needs a cluster at level 4. */
+    /** Keeps acknowledged jobs with their results for this time. Zero deletes those that are kept. */
     public FtqQueue keepDone(Duration time) {
         return with(QueueCommand.Configure.keepDone(QueueRef.of(label), time.toMillis()));
     }
 
     /**
-     * Lets groups take turns, so that the backlog of one tenant delays no other. Needs a cluster at level 5. A queue that has items
+     * Lets groups take turns, so that the backlog of one tenant delays no other. A queue that has items
      * becomes fair at once. If the heap cannot hold its backlog, that is tried again:
      * until then its workers run, and the health indicator is down.
      */
