@@ -95,6 +95,9 @@ class RejectionDetailsTest {
                 .isEqualTo(DetailCodec.decode(known))
                 .containsExactly(new MissingRight("ann", "push", QueueRef.of(Label.of("q"))), new RefusedStep(1, 2));
         assertThat(DetailCodec.decode(new byte[] {99, 1})).isEmpty();
+        byte[] fullInAnotherUnit =
+                new WireWriter().u8(16).text16("q").u8(2).u64(1).u64(2).u64(3).toByteArray();
+        assertThat(DetailCodec.decode(fullInAnotherUnit)).isEmpty();
     }
 
     @Test

@@ -92,9 +92,7 @@ public final class DetailCodec {
     private static @Nullable RejectionDetail read(WireReader in) {
         int kind = in.u8("kind of detail");
         return switch (kind) {
-            case QUEUE_FULL ->
-                new RejectionDetail.QueueFull(
-                        in.text16("label"), in.flag("unit"), in.i64("held"), in.i64("limit"), in.i64("added"));
+            case QUEUE_FULL -> queueFull(in);
             case GROUP_FULL ->
                 new RejectionDetail.GroupFull(
                         in.text16("label"), in.text16("group"), in.i64("held"), in.i64("limit"), in.i64("added"));
@@ -111,5 +109,14 @@ public final class DetailCodec {
             case MISSING_QUEUE -> new RejectionDetail.MissingQueue(QueueFields.ref(in));
             default -> kind >= 1 && kind <= OBSTACLES.size() ? OBSTACLES.get(kind - 1) : null;
         };
+    }
+
+    /** Returns null for a unit that this version does not know. */
+    private static @Nullable RejectionDetail queueFull(WireReader in) {
+        String label = in.text16("label");
+        int unit = in.u8("unit");
+        return unit > 1
+                ? null
+                : new RejectionDetail.QueueFull(label, unit == 1, in.i64("held"), in.i64("limit"), in.i64("added"));
     }
 }
