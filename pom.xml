@@ -516,9 +516,9 @@
               <configuration>
                 <target>
                   <copy todir="${project.build.directory}/generated-sources/version/org/ftqueue/${library.package}">
-                    <fileset file="../client/src/main/java/org/ftqueue/env/LibraryVersions.java"/>
+                    <fileset file="../client/src/main/java/org/ftqueue/api/LibraryVersions.java"/>
                     <filterchain>
-                      <replacestring from="package org.ftqueue.env;" to="package org.ftqueue.${library.package};"/>
+                      <replacestring from="package org.ftqueue.api;" to="package org.ftqueue.${library.package};"/>
                       <replacestring from="public " to=""/>
                     </filterchain>
                   </copy>

@@ -1,7 +1,7 @@
 package org.ftqueue.ordering;
 
 import org.ftqueue.api.Level;
-import org.ftqueue.env.LibraryVersions;
+import org.ftqueue.api.LibraryVersions;
 
 /**
  * The order or a stored state has something that a newer version of FTQueue wrote and this one does not know. A replica that

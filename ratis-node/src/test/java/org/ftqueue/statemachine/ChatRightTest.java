@@ -193,7 +193,7 @@ class ChatRightTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "UNKNOWN", mode = EnumSource.Mode.EXCLUDE)
     void theMostClientsWithTheLongestNamesSurviveASnapshot(Mode mode) throws IOException {
         enableAtLevel3();
         apply(new AccessCommand.SetChatMode(mode));

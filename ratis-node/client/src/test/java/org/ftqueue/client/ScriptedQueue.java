@@ -122,29 +122,31 @@ public final class ScriptedQueue implements AutoCloseable {
                 slowly.run();
                 yield new Outcome.Applied(AT, success(command));
             }
-            case "cancelled" -> rejected(Reason.LEASE_LOST, new RejectionDetail.Cancelled());
-            case "full" -> full(new QueueFull("results", false, 3, 3, 1));
-            case "group" -> full(new RejectionDetail.GroupFull("results", "ann", 9, 9, 1));
+            case "cancelled" -> rejected(Reason.LEASE_LOST, "the item was cancelled", new RejectionDetail.Cancelled());
+            case "full" -> full("they do not fit", new QueueFull("results", false, 3, 3, 1));
+            case "group" -> full("raise --group-max-items", new RejectionDetail.GroupFull("results", "ann", 9, 9, 1));
             case "largest" ->
                 new Outcome.Rejected(
-                        Optional.empty(), Reason.NO_SPACE, "as scripted", List.of(new RejectionDetail.LargeGroup()));
-            case "oversized" -> full(new QueueFull("results", false, 2, 2, 1));
+                        Optional.empty(),
+                        Reason.NO_SPACE,
+                        "its largest group is 'ann'",
+                        List.of(new RejectionDetail.LargeGroup()));
+            case "oversized" -> full("they do not fit", new QueueFull("results", false, 2, 2, 1));
             case "PAUSED", "RATE", "MAX_LEASED", "SEARCHING", "GROUPS", "STALLED" ->
-                rejected(Reason.QUEUE_EMPTY, Obstacle.valueOf(words[0]));
+                rejected(Reason.QUEUE_EMPTY, "queue 'jobs' is " + words[0], Obstacle.valueOf(words[0]));
             case "NO_SPACE" -> Outcome.rejected(Reason.NO_SPACE, "as scripted");
             default -> Outcome.rejected(AT, Reason.valueOf(words[0]), "as scripted");
         };
     }
 
     /** Refuses the first of the three results, so a worker must add them up. */
-    private static Outcome full(RejectionDetail limit) {
+    private static Outcome full(String hint, RejectionDetail limit) {
         RejectionDetail.RefusedStep step = new RejectionDetail.RefusedStep(2, 4);
-        return new Outcome.Rejected(
-                Optional.of(AT), Reason.LIMIT_EXCEEDED, step.prefix() + "as scripted", List.of(limit, step));
+        return new Outcome.Rejected(Optional.of(AT), Reason.LIMIT_EXCEEDED, step.prefix() + hint, List.of(limit, step));
     }
 
-    private static Outcome rejected(Reason reason, RejectionDetail detail) {
-        return new Outcome.Rejected(Optional.of(AT), reason, "as scripted", List.of(detail));
+    private static Outcome rejected(Reason reason, String hint, RejectionDetail detail) {
+        return new Outcome.Rejected(Optional.of(AT), reason, hint, List.of(detail));
     }
 
     private static String describe(QueueCommand command, String expected) {

@@ -1,4 +1,4 @@
-package org.ftqueue.env;
+package org.ftqueue.api;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package org.ftqueue.env;
+package org.ftqueue.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
