@@ -28,7 +28,8 @@ class DamagedBytesTest {
     private static final long MOST_BYTES_ALLOCATED = 200_000;
 
     /** The last field of these bodies takes what is left; the frame around them is what knows where they end. */
-    private static final Set<Decoders> ENDED_BY_THEIR_FRAME = Set.of(Decoders.CLIENT_FRAME, Decoders.NODE_FRAME);
+    private static final Set<Decoders> ENDED_BY_THEIR_FRAME =
+            Set.of(Decoders.CLIENT_FRAME, Decoders.NODE_FRAME, Decoders.REJECTION_DETAILS);
 
     @ParameterizedTest
     @EnumSource

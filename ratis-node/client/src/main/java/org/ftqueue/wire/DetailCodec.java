@@ -43,14 +43,18 @@ public final class DetailCodec {
 
     /** Returns the details up to the first kind that this version does not know, since the length of its fields is unknown. */
     public static List<RejectionDetail> decode(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
+        return new WireReader(bytes).whole("details", DetailCodec::readKnown);
+    }
+
+    private static List<RejectionDetail> readKnown(WireReader in) {
         List<RejectionDetail> details = new ArrayList<>(2);
         while (in.remaining() > 0) {
             RejectionDetail detail = read(in);
             if (detail == null) {
-                break;
+                in.rest();
+            } else {
+                details.add(detail);
             }
-            details.add(detail);
         }
         return details;
     }
