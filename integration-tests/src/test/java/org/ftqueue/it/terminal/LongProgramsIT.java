@@ -50,12 +50,6 @@ class LongProgramsIT {
         return DESK.cluster().addresses().get(0).toString();
     }
 
-    private static void pushJob(String queue) {
-        DESK.inProcess().done("queue", "create", queue);
-        DESK.inProcess().done("queue", "create", queue + "-out");
-        DESK.inProcess().done("queue", "push", queue, "body");
-    }
-
     @Test
     void aCancellationEndsTheProgram() {
         DESK.inProcess().done("queue", "create", "unwanted");
