@@ -453,12 +453,9 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     /** Raises the level to {@link #RESTORED_LEVEL}, and returns whether it was lower. For a replica that no engine drives. */
     public synchronized boolean raiseRestored() {
-        if (host.level().isAtLeast(RESTORED_LEVEL)) {
-            return false;
-        }
-        host.raiseRestored(RESTORED_LEVEL);
+        boolean raised = host.raiseRestored(RESTORED_LEVEL);
         noteLevel();
-        return true;
+        return raised;
     }
 
     /** Returns whether a restored or recovered cluster begins at this log index. */

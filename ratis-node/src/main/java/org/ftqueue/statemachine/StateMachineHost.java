@@ -375,10 +375,12 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         return new Outcome.Applied(at, LevelCodec.encode(level));
     }
 
-    /** Raises the level outside any entry. The result depends on the state alone, so all nodes of a restore get the same. */
-    void raiseRestored(Level next) {
+    /** Raises the level outside any entry, and returns whether it was lower. The new state depends on the old one alone. */
+    boolean raiseRestored(Level next) {
+        Level before = level;
         queues.restored().noteEra(index / ERA, Long.hashCode(index));
         raiseTo(next);
+        return !level.equals(before);
     }
 
     private void raiseTo(Level next) {

@@ -20,7 +20,11 @@ class ExpectedClusterTest {
 
     private static void reach(Tls client, String cluster) throws CertificateException {
         X509Certificate[] chain = TestCompany.issue(
-                        QUEUES, "CN=n1,OU=nodes,O=" + cluster, TestCompany.VALID, TestCompany.SERVER_AUTH)
+                        QUEUES,
+                        "CN=n1,OU=nodes,O=" + cluster,
+                        TestCompany.VALID,
+                        TestCompany.SERVER_AUTH,
+                        TestCompany.CLIENT_AUTH)
                 .chain()
                 .toArray(X509Certificate[]::new);
         client.trust().checkServerTrusted(chain, "UNKNOWN");

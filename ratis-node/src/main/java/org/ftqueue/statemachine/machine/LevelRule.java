@@ -15,8 +15,6 @@ public enum LevelRule {
     ACCESS_CONTROL(Level.SECOND),
     /** A queue records when its items arrived. */
     ITEM_AGES(Level.SECOND),
-    /** Snapshots store the numbers of items, which can have gaps. */
-    ITEM_NUMBERS(Level.SECOND),
 
     /** The leader moves items to chunks and back. */
     BACKLOG_ON_DISK(Level.THIRD, "a backlog"),

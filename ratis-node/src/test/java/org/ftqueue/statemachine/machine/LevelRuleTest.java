@@ -46,7 +46,11 @@ class LevelRuleTest {
         assertThat(places)
                 .as("add a row to LevelRule, and ask queues.follows(rule)")
                 .filteredOn(place -> !place.matches(".*(Format|Snapshot)"))
-                .containsExactly("LevelRule", "StateMachineHost.beyondLevel", "StateMachineHost.raise");
+                .containsExactly(
+                        "LevelRule",
+                        "StateMachineHost.beyondLevel",
+                        "StateMachineHost.raise",
+                        "StateMachineHost.raiseTo");
     }
 
     private static String outermost(JavaClass type) {
