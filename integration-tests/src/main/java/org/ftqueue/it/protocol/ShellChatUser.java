@@ -80,7 +80,7 @@ final class ShellChatUser implements ChatUser {
 
     @Override
     public ChatResult<Long> send(String to, String text) {
-        return ask("send " + ShellTalk.quoted(to) + " --file " + shell.file(text))
+        return ask("send " + ShellTalk.quoted(to) + " --encoding utf-8 --file " + shell.file(text))
                 .map(answer -> number(answer, "messageId"));
     }
 

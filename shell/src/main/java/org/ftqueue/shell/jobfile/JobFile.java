@@ -50,15 +50,6 @@ public record JobFile(
         }
     }
 
-    /** Returns the encoding that {@code --encoding} names. Throws a {@link Failure} if there is none of that name. */
-    public static Charset charset(String name) {
-        try {
-            return Charset.forName(name);
-        } catch (IllegalArgumentException unknown) {
-            throw Failure.usage("'" + name + "' is not an encoding; examples are utf-8, windows-1250 and shift_jis");
-        }
-    }
-
     boolean hasHeader() {
         return !headerLine.equals(Optional.of(NO_HEADER));
     }

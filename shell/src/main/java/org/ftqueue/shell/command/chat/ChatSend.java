@@ -5,9 +5,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Sent;
 import org.ftqueue.api.UserName;
+import org.ftqueue.shell.environment.Encodings;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -27,8 +29,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = {"ftq chat send [OPTIONS] TO TEXT…", "       ftq chat send [OPTIONS] TO --file FILE"},
         description = {
             "Send a message. It is delivered at once if the recipient is logged in, and stored otherwise.",
-            "Prints nothing unless the output is a terminal. A file must be UTF-8, or UTF-16 with a byte-order",
-            "mark. Its line endings are converted to line feeds."
+            "Prints nothing unless the output is a terminal. The line endings of a file are converted to line feeds."
         },
         footer = {
             "",
@@ -50,6 +51,12 @@ final class ChatSend extends ShellCommand implements DashedWords {
             description = "Read the message from this file; - is standard input.")
     private Path file;
 
+    @Option(
+            names = "--encoding",
+            paramLabel = "CHARSET",
+            description = "Encoding of a file without a byte-order mark, such as windows-1252 (default: utf-8).")
+    private String encoding;
+
     @Mixin
     private ChatCommands.UserOptions as;
 
@@ -61,6 +68,9 @@ final class ChatSend extends ShellCommand implements DashedWords {
                     file == null
                             ? "nothing to send: give a text, or --file FILE (- is standard input)"
                             : "a text and --file are given; use only one of them");
+        }
+        if (encoding != null && file == null) {
+            throw Failure.usage("--encoding goes with --file");
         }
         String text = file == null ? String.join(" ", words) : ofFile(shell);
         check(text);
@@ -95,9 +105,11 @@ final class ChatSend extends ShellCommand implements DashedWords {
     }
 
     /** What ends the last line is no part of the text. */
-    private static String read(String source, InputStream in) throws IOException {
+    private String read(String source, InputStream in) throws IOException {
         int most = ChatCommand.MAX_MESSAGE_BYTES;
-        byte[] text = new TextLines(new TextReader(source, in), TextLines.End.LINE_FEED, most).rest();
+        TextReader reader =
+                new TextReader(source, in, Optional.ofNullable(encoding).map(Encodings::named));
+        byte[] text = new TextLines(reader, TextLines.End.LINE_FEED, most).rest();
         if (text.length > most) {
             throw Failure.usage(source + ": is longer than a message, which has at most " + most + " bytes");
         }

@@ -17,6 +17,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.shell.environment.Encodings;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.PipedInput;
@@ -26,7 +27,6 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.invocation.RepeatWarning;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.shell.jobfile.JobFile;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.text.TextException;
@@ -356,7 +356,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
     }
 
     private ItemBatches items(String source, InputStream in) {
-        Optional<Charset> charset = Optional.ofNullable(encoding).map(JobFile::charset);
+        Optional<Charset> charset = Optional.ofNullable(encoding).map(Encodings::named);
         return raw
                 ? ItemBatches.ofBytes(new BufferedInputStream(in, 1 << 16))
                 : ItemBatches.ofText(

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.queue.load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.shell.environment.Encodings;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.jobfile.JobFile;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ final class FileOptions {
                 source,
                 rows,
                 Optional.ofNullable(groupFrom),
-                Optional.ofNullable(encoding).map(JobFile::charset),
+                Optional.ofNullable(encoding).map(Encodings::named),
                 Optional.ofNullable(separator).map(FileOptions::character),
                 noHeader ? Optional.of(JobFile.NO_HEADER) : Optional.ofNullable(headerLine));
     }
