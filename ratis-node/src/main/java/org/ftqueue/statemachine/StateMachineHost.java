@@ -377,19 +377,21 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     /** Raises the level outside any entry, and returns whether it was lower. The new state depends on the old one alone. */
     boolean raiseRestored(Level next) {
-        Level before = level;
+
         queues.restored().noteEra(index / ERA, Long.hashCode(index));
-        raiseTo(next);
-        return !level.equals(before);
+        return raiseTo(next);
     }
 
-    private void raiseTo(Level next) {
+    /** Returns whether the level was lower. */
+    private boolean raiseTo(Level next) {
         if (!LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(level)
                 && LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(next)) {
             access.chat().begin(access.isEnabled() && chat.accountCount() > 0);
         }
-        level = next.isAbove(level) ? next : level;
+        boolean raised = next.isAbove(level);
+        level = raised ? next : level;
         queues.setLevel(level);
+        return raised;
     }
 
     private Outcome digest(Position at, Envelope request) {
