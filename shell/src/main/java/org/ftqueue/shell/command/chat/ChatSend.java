@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = {"ftq chat send [OPTIONS] TO TEXT…", "       ftq chat send [OPTIONS] TO --file FILE"},
         description = {
             "Send a message. It is delivered at once if the recipient is logged in, and stored otherwise.",
-            "Prints nothing unless the output is a terminal. The line endings of a file are converted to line feeds."
+            "Prints nothing unless the output is a terminal. Line endings in a file become line feeds."
         },
         footer = {
             "",
