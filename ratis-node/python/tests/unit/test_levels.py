@@ -15,7 +15,7 @@ from tests.unit.fake import SAY_NOTHING, rejection
 from tests.unit.test_worker import ACK, GIVE_BACK, TAKE, WithEndlessQueue
 
 TOO_LOW = (
-    "WARNING:ftqueue:this worker needs level 8, and the cluster is at level 5;"
+    "WARNING:ftqueue:this worker needs level 9, and the cluster is at level 5;"
     " it takes no job until 'ftq cluster upgrade' raises the level"
 )
 COUNTED, UNCOUNTED, REJECTED = 1, 2, 3

@@ -38,11 +38,15 @@ public record Level(int number, String since) {
     /** The level of FTQueue 0.9.0; {@code internals/levels.md} lists what it changes. */
     public static final Level EIGHTH = new Level(8, "0.9.0");
 
+    /** The level of FTQueue 0.10.0; {@code internals/levels.md} lists what it changes. */
+    public static final Level NINTH = new Level(9, "0.10.0");
+
     /** What this version can do. */
-    public static final Level NEWEST = EIGHTH;
+    public static final Level NEWEST = NINTH;
 
     /** All levels that this version knows, in ascending order. */
-    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH);
+    public static final List<Level> KNOWN =
+            List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH);
 
     private static final int HIGHEST = 0xFFFF;
 

@@ -124,7 +124,16 @@ public enum LevelRule {
     SQS_TENANT_KEPT(Level.SEVENTH, "SQS: `MessageGroupId` at `--fair on`"),
 
     /** The key that a user has given an SQS send belongs to the id of the queue, and is refused with other content. */
-    CHOSEN_KEY_ENDS_WITH_QUEUE(Level.SEVENTH, "SQS: an `Idempotency-Key`");
+    CHOSEN_KEY_ENDS_WITH_QUEUE(Level.SEVENTH, "SQS: an `Idempotency-Key`"),
+
+// Level 9: groups.
+
+// Level 9: batches and schedules.
+
+// Level 9: times.
+
+// Level 9: pushes and results.
+;
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;
