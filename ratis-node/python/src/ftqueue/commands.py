@@ -170,17 +170,20 @@ def configure(
     group_rate: int | None = None,
     group_per: Duration = 1,
     group_max_items: int | None = None,
+    skip_dead: bool | None = None,
 ) -> Command[None]:
     """Changes the given settings of a queue, as `ftq queue set` does. 0 lifts a limit; an empty `dead_letters` is LABEL.dead.
 
     Acknowledged items and their results are kept for `keep_done`; 0 deletes them.
     The groups of a `fair` queue take turns, and only they can have limits. `fair` ends only while the queue is empty.
+    With `skip_dead`, an ordered group goes on when one of its items becomes a dead letter; turning it on frees the held groups.
     """
     deliveries = _limit("max_deliveries", max_deliveries, 2**31 - 1)
     target = b"" if dead_letters is None else b"\x00" if dead_letters == "" else _label(dead_letters)
     options = struct.pack(">I", max_deliveries) + target if deliveries and target else b""
-    if not isinstance(fair, bool | None):
-        raise TypeError(f"fair must be True or False, not {fair!r}")
+    for name, switch in (("fair", fair), ("skip_dead", skip_dead)):
+        if not isinstance(switch, bool | None):
+            raise TypeError(f"{name} must be True or False, not {switch!r}")
     values = (
         options,
         b"" if drop_expired is None else bytes([bool(drop_expired)]),
@@ -195,6 +198,7 @@ def configure(
         _limit("group_max_items", group_max_items, 2**63 - 1),
         b"" if options else deliveries,
         b"" if options else target,
+        b"" if skip_dead is None else bytes([skip_dead]),
     )
     if not any(values):
         raise ValueError("give at least one setting, such as max_deliveries or keep_done")

@@ -48,6 +48,7 @@ class QueueSettings:
     group_rate: int = 0
     group_per: timedelta = timedelta(seconds=1)
     group_max_items: int = 0
+    skip_dead: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -62,6 +62,7 @@ class ManagementTest(WithJobs):
         for change in (
             {"max_deliveries": 3},
             {"dead_letters": self.reports},
+            {"skip_dead": True},
             {"max_deliveries": 0, "drop_expired": True, "max_items": 5, "max_bytes": 600},
             {"rate": 7, "per": timedelta(minutes=1), "max_leased": 8, "keep_done": timedelta(days=1)},
             {"dead_letters": "", "drop_expired": False, "max_items": 0, "keep_done": timedelta(0)},

@@ -26,6 +26,7 @@ _GROUP_COUNTS = struct.Struct(">3Q3IB")
 # The tags of a queue, of an item, of a batch and of a group.
 _MAX_ITEMS, _MAX_BYTES, _RATE, _MAX_LEASED, _KEEP_DONE, _OUTCOMES = 1, 2, 3, 4, 5, 32
 _FAIR, _GROUP_MAX_LEASED, _GROUP_RATE, _GROUP_MAX_ITEMS, _GROUPS, _CANCELLATIONS = 6, 7, 8, 9, 33, 40
+_SKIP_DEAD = 12
 _PUSHED_AT, _DUE_AT, _EXPIRES_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _DONE_AT, _RESULT_BYTES, _CANCELLED = range(1, 11)
 _FOLLOW_UP, _WHY_BLOCKED = 1, 2
 _PRIORITY, _GROUP_PAUSED = 3, 4
@@ -90,6 +91,7 @@ def read_queue(reader: Reader) -> QueueDetails:
             group_rate=group_rate,
             group_per=group_per,
             group_max_items=_number(tags, _GROUP_MAX_ITEMS),
+            skip_dead=bool(_number(tags, _SKIP_DEAD)),
         ),
         outcomes=QueueOutcomes(*outcomes),
         groups=_number(tags, _GROUPS),

@@ -87,6 +87,7 @@ final class GuardedQueues extends WorkerFixture {
                 OptionalInt.empty(),
                 OptionalLong.empty(),
                 fairness,
-                QueueOptions.Change.NONE));
+                QueueOptions.Change.NONE,
+                Optional.empty()));
     }
 }

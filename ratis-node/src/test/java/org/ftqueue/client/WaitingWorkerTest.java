@@ -55,7 +55,8 @@ class WaitingWorkerTest extends WorkerFixture {
                 OptionalInt.empty(),
                 OptionalLong.empty(),
                 Fairness.Change.NONE,
-                QueueOptions.Change.NONE));
+                QueueOptions.Change.NONE,
+                Optional.empty()));
         push("a", "b");
         WorkLoop loop = work(WorkOptions.of("results", "jobs").withUntilEmpty(), 1, this::note);
         assertNoRequestForAMinute();

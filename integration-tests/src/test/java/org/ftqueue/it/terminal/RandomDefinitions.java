@@ -19,6 +19,7 @@ record RandomDefinitions(String prefix, SortedMap<String, String> queues, String
             "maxDeliveries none 3",
             "deadLetters failed lost",
             "dropExpired true",
+            "skipDead true",
             "maxItems 2 500",
             "maxBytes 1000 1GiB",
             "rate 5/m 100/s",

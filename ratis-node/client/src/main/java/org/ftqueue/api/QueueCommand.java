@@ -292,7 +292,8 @@ public sealed interface QueueCommand {
             OptionalInt maxLeased,
             OptionalLong keepDoneMillis,
             Fairness.Change fairness,
-            QueueOptions.Change singleOptions)
+            QueueOptions.Change singleOptions,
+            Optional<Boolean> skipDead)
             implements QueueCommand {
         public Configure {
             if (options.isPresent() && !singleOptions.isEmpty()) {
@@ -322,7 +323,8 @@ public sealed interface QueueCommand {
                     OptionalInt.empty(),
                     OptionalLong.empty(),
                     Fairness.Change.NONE,
-                    QueueOptions.Change.NONE);
+                    QueueOptions.Change.NONE,
+                    Optional.empty());
         }
 
         /** Returns a change of both limits on the pace, and of nothing else. */
@@ -337,7 +339,8 @@ public sealed interface QueueCommand {
                     OptionalInt.of(maxLeased),
                     OptionalLong.empty(),
                     Fairness.Change.NONE,
-                    QueueOptions.Change.NONE);
+                    QueueOptions.Change.NONE,
+                    Optional.empty());
         }
 
         /** Returns a change of how long acknowledged items are kept, and of nothing else. 0 deletes those that are kept. */
@@ -352,7 +355,24 @@ public sealed interface QueueCommand {
                     OptionalInt.empty(),
                     OptionalLong.of(millis),
                     Fairness.Change.NONE,
-                    QueueOptions.Change.NONE);
+                    QueueOptions.Change.NONE,
+                    Optional.empty());
+        }
+
+        /** Returns a change of {@link QueueSettings#skipDead}, and of nothing else. Turning it on frees the held groups. */
+        public static Configure skipDead(QueueRef queue, boolean skip) {
+            return new Configure(
+                    queue,
+                    Optional.empty(),
+                    Optional.empty(),
+                    OptionalLong.empty(),
+                    OptionalLong.empty(),
+                    Optional.empty(),
+                    OptionalInt.empty(),
+                    OptionalLong.empty(),
+                    Fairness.Change.NONE,
+                    QueueOptions.Change.NONE,
+                    Optional.of(skip));
         }
 
         /** Returns this change together with one of the settings for groups. */
@@ -367,7 +387,8 @@ public sealed interface QueueCommand {
                     maxLeased,
                     keepDoneMillis,
                     change,
-                    singleOptions);
+                    singleOptions,
+                    skipDead);
         }
 
         /** Returns this change with these options instead of its own. */
@@ -379,7 +400,17 @@ public sealed interface QueueCommand {
 
         private Configure withOptions(Optional<QueueOptions> both, QueueOptions.Change single) {
             return new Configure(
-                    queue, both, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, fairness, single);
+                    queue,
+                    both,
+                    dropExpired,
+                    maxItems,
+                    maxBytes,
+                    rate,
+                    maxLeased,
+                    keepDoneMillis,
+                    fairness,
+                    single,
+                    skipDead);
         }
 
         /** Returns the options after this change. */
@@ -403,7 +434,8 @@ public sealed interface QueueCommand {
                     rate.orElse(before.rate()),
                     maxLeased.orElse(before.maxLeased()),
                     keepDoneMillis.orElse(before.keepDoneMillis()),
-                    fairness.appliedTo(before.fairness()));
+                    fairness.appliedTo(before.fairness()),
+                    skipDead.orElse(before.skipDead()));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Objects;
  * @param maxLeased   most items that are leased at once; 0 for no limit
  * @param keepDoneMillis how long acknowledged items are kept with their results; 0 for not at all
  * @param fairness    whether its groups take turns, and their limits
+ * @param skipDead    whether an ordered group goes on when one of its items becomes a dead letter; otherwise the group waits
  */
 public record QueueSettings(
         boolean paused,
@@ -22,7 +23,8 @@ public record QueueSettings(
         Rate rate,
         int maxLeased,
         long keepDoneMillis,
-        Fairness fairness) {
+        Fairness fairness,
+        boolean skipDead) {
     /** Of a new queue. */
     public static final QueueSettings DEFAULT = new QueueSettings(false, false, 0, 0, Rate.NONE, 0);
 
@@ -38,7 +40,7 @@ public record QueueSettings(
 
     /** Settings that keep no acknowledged items. */
     public QueueSettings(boolean paused, boolean dropExpired, long maxItems, long maxBytes, Rate rate, int maxLeased) {
-        this(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, 0, Fairness.NONE);
+        this(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, 0, Fairness.NONE, false);
     }
 
     static void requireKeepDone(long millis) {
@@ -49,16 +51,24 @@ public record QueueSettings(
 
     /** Returns these settings, paused or not. */
     public QueueSettings withPaused(boolean now) {
-        return new QueueSettings(now, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, fairness);
+        return new QueueSettings(
+                now, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, fairness, skipDead);
     }
 
     /** Returns these settings with another time for which acknowledged items are kept. */
     public QueueSettings withKeepDone(long millis) {
-        return new QueueSettings(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, millis, fairness);
+        return new QueueSettings(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, millis, fairness, skipDead);
     }
 
     /** Returns these settings with other settings for groups. */
     public QueueSettings withFairness(Fairness other) {
-        return new QueueSettings(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, other);
+        return new QueueSettings(
+                paused, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, other, skipDead);
+    }
+
+    /** Returns these settings, with groups that go on after a dead letter or wait for it. */
+    public QueueSettings withSkipDead(boolean skip) {
+        return new QueueSettings(
+                paused, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis, fairness, skip);
     }
 }

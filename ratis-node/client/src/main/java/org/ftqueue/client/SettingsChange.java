@@ -28,6 +28,7 @@ public final class SettingsChange {
     private Optional<Rate> rate = Optional.empty();
     private OptionalInt maxLeased = OptionalInt.empty();
     private OptionalLong keepDoneMillis = OptionalLong.empty();
+    private Optional<Boolean> skipDead = Optional.empty();
 
     SettingsChange(FtqClient client, QueueRef queue) {
         this.client = client;
@@ -91,6 +92,12 @@ public final class SettingsChange {
         return this;
     }
 
+    /** Sets whether an ordered group goes on when one of its items becomes a dead letter. Turning it on frees the held groups. */
+    public SettingsChange skipDead(boolean skip) {
+        skipDead = Optional.of(skip);
+        return this;
+    }
+
     /**
      * Sends the change. The future completes as that of {@link FtqClient#configure}.
      *
@@ -107,7 +114,8 @@ public final class SettingsChange {
                         maxLeased,
                         keepDoneMillis,
                         Fairness.Change.NONE,
-                        QueueOptions.Change.NONE)
+                        QueueOptions.Change.NONE,
+                        skipDead)
                 .withOptions(options));
     }
 }

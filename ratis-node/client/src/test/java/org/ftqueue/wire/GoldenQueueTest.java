@@ -476,7 +476,7 @@ class GoldenQueueTest {
                 .toByteArray();
         assertThatThrownBy(() -> QueueOps.decodeCommand(unknown))
                 .isInstanceOf(WireException.class)
-                .hasMessage("tag 20 is unknown; 1 to 13 are allowed");
+                .hasMessage("tag 20 is unknown; 1 to 14 are allowed");
     }
 
     @Test

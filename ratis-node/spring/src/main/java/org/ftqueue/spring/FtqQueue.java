@@ -83,6 +83,11 @@ public final class FtqQueue {
         return with(QueueCommand.Configure.keepDone(QueueRef.of(label), time.toMillis()));
     }
 
+    /** Sets whether an ordered group goes on when one of its jobs becomes a dead letter. Turning it on frees the held groups. */
+    public FtqQueue skipDead(boolean skip) {
+        return with(QueueCommand.Configure.skipDead(QueueRef.of(label), skip));
+    }
+
     /**
      * Lets groups take turns, so that the backlog of one tenant delays no other. A queue that has items
      * becomes fair at once. If the heap cannot hold its backlog, that is tried again:
@@ -134,7 +139,8 @@ public final class FtqQueue {
                 maxLeased,
                 OptionalLong.empty(),
                 Fairness.Change.NONE,
-                QueueOptions.Change.NONE));
+                QueueOptions.Change.NONE,
+                Optional.empty()));
     }
 
     private FtqQueue with(QueueCommand.Configure change) {

@@ -12,6 +12,7 @@ import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
 import org.ftqueue.grpc.v1.ChangeLimitsRequest;
 import org.ftqueue.grpc.v1.ChangeQueueRequest;
+import org.ftqueue.grpc.v1.SetSkipDeadRequest;
 import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.SettingTable;
 
@@ -34,6 +35,10 @@ record SettingFields(MessageOrBuilder request, Level level) implements OptionRow
                     "a rate has a period but no count; give a count, or neither to lift the limit");
         }
         return SettingTable.change(Requests.queue(request.getQueue()), Optional.empty(), given);
+    }
+
+    static QueueCommand change(SetSkipDeadRequest request) {
+        return QueueCommand.Configure.skipDead(Requests.queue(request.getQueue()), request.getSkipDead());
     }
 
     static QueueCommand change(ChangeLimitsRequest request) {

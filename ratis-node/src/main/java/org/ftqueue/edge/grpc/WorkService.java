@@ -74,6 +74,7 @@ import org.ftqueue.grpc.v1.SetLimitsResponse;
 import org.ftqueue.grpc.v1.SetProgressRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsResponse;
+import org.ftqueue.grpc.v1.SetSkipDeadRequest;
 import org.ftqueue.grpc.v1.TakeItemsRequest;
 import org.ftqueue.grpc.v1.TakeItemsResponse;
 import org.ftqueue.grpc.v1.TakeRequest;
@@ -305,6 +306,14 @@ final class WorkService extends WorkGrpc.WorkImplBase {
 
     @Override
     public void changeQueue(ChangeQueueRequest request, StreamObserver<SetQueueOptionsResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), SettingFields.change(request)),
+                outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void setSkipDead(SetSkipDeadRequest request, StreamObserver<SetQueueOptionsResponse> call) {
         calls.order(
                 call,
                 () -> Requests.command(request.getCommand(), SettingFields.change(request)),

@@ -134,6 +134,9 @@ record QueueSnapshot(
                         queue,
                         format.hasIndex() && queue.tracked().onDisk().size() > 0);
             }
+            if (level.isAtLeast(Level.NINTH)) {
+                out.writeBoolean(queue.settings().skipDead());
+            }
         }
     }
 
@@ -303,6 +306,9 @@ record QueueSnapshot(
                     new QueueSettings(in.readBoolean(), in.readBoolean(), in.readLong(), in.readLong(), Rate.NONE, 0));
             queue.restoreIds(ItemIds.read(in));
             readOptional(in, queue, level);
+        }
+        if (level.isAtLeast(Level.NINTH)) {
+            queue.setSettings(queue.settings().withSkipDead(in.readBoolean()));
         }
         return queue;
     }

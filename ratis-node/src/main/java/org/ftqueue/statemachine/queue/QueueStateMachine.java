@@ -202,7 +202,11 @@ public final class QueueStateMachine implements StateMachine {
         boolean hadAges = queues.follows(LevelRule.ITEM_AGES);
         boolean hadIds = queues.follows(LevelRule.ITEM_RECORDS);
         boolean forgotBatches = queues.follows(LevelRule.ENDED_BATCHES_LEAVE_LEDGER);
+        boolean sqsSkippedDead = queues.follows(LevelRule.SQS_QUEUES_SKIP_DEAD);
         queues.setLevel(level);
+        if (queues.follows(LevelRule.SQS_QUEUES_SKIP_DEAD) && !sqsSkippedDead) {
+            SqsQueues.skipDeadInAll(queues);
+        }
         if (queues.follows(LevelRule.ENDED_BATCHES_LEAVE_LEDGER) && !forgotBatches) {
             EndedBatches.forgetAll(queues);
         }

@@ -100,6 +100,7 @@ class GrpcAccessTest {
             Map.entry("PauseSchedule", "name: 'report'"),
             Map.entry("ResumeSchedule", "name: 'report'"),
             Map.entry("ListSchedules", ""),
+            Map.entry("SetSkipDead", "queue { id: 1 } skip_dead: true"),
             Map.entry("ChangeQueue", "queue { id: 1 } max_deliveries: 9"),
             Map.entry("ChangeLimits", "max_queues: 99"),
             Map.entry("KeepDone", "queue { id: 1 } keep_done_millis: 9"),

@@ -33,6 +33,7 @@ import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.KeepDoneRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
 import org.ftqueue.grpc.v1.PushJobsRequest;
+import org.ftqueue.grpc.v1.SetSkipDeadRequest;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
@@ -105,8 +106,13 @@ class OptionTablesTest {
                 .isEqualTo(options);
     }
 
+    /** A node of level 7 has the call ChangeQueue, and would skip a later field of it. */
+    static Stream<OptionRow> rowsOfChangeQueue() {
+        return SettingTable.rows().stream().filter(row -> !row.level().isAbove(Level.SEVENTH));
+    }
+
     @ParameterizedTest
-    @MethodSource("org.ftqueue.wire.queue.SettingTable#rows")
+    @MethodSource("rowsOfChangeQueue")
     void eachSettingComesThroughChangeQueueAlone(OptionRow row) {
         ChangeQueueRequest.Builder request = ChangeQueueRequest.newBuilder().setQueue(GrpcTestServer.JOBS);
         FieldDescriptor field = SettingFields.field(request, row);
@@ -149,6 +155,14 @@ class OptionTablesTest {
 
         Message shown = SettingFields.message(settings);
         assertThat(shown.hasField(SettingFields.field(shown, row))).isTrue();
+        if (row.level().isAbove(Level.SEVENTH)) {
+            SetSkipDeadRequest.Builder skip = SetSkipDeadRequest.newBuilder().setQueue(GrpcTestServer.JOBS);
+            skip.setField(SettingFields.field(skip, row), shown.getField(SettingFields.field(shown, row)));
+            assertThat(SettingFields.change(skip.build())).isEqualTo(change);
+            assertThatThrownBy(() -> QueueOps.decodeCommand(QueueOps.encode(change), Level.EIGHTH))
+                    .hasMessageEndingWith("1 to 13 are allowed");
+            return;
+        }
         if (row.level().isAbove(Level.FOURTH)) {
             ConfigureFairnessRequest.Builder fairness = ConfigureFairnessRequest.newBuilder()
                     .setQueue(GrpcTestServer.JOBS)
@@ -174,7 +188,7 @@ class OptionTablesTest {
         if (row.level().isAbove(Level.THIRD)) {
             // The key that a replacement needs comes before it, and so does the fairness that limits of groups need.
             int firstTag =
-                    row.name().equals("replace") ? row.tag() - 1 : row.level().isAbove(Level.FOURTH) ? 8 : row.tag();
+                    row.name().equals("replace") ? row.tag() - 1 : row.level().equals(Level.FIFTH) ? 8 : row.tag();
             assertThatThrownBy(() -> QueueOps.decodeCommand(bytes, Level.THIRD))
                     .hasMessageStartingWith("tag " + firstTag + " is unknown");
         }

@@ -124,7 +124,8 @@ class DeparturesTest {
                 OptionalInt.empty(),
                 OptionalLong.empty(),
                 Fairness.Change.NONE,
-                QueueOptions.Change.NONE));
+                QueueOptions.Change.NONE,
+                Optional.empty()));
         queue.apply(new SqsCommands.SqsSetQueue(
                 Label.of("jobs"),
                 "",

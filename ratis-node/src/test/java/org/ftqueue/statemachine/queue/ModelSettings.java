@@ -46,7 +46,8 @@ record ModelSettings(ModelState state) {
                 change.rate().orElse(old.rate()),
                 change.maxLeased().orElse(old.maxLeased()),
                 change.keepDoneMillis().orElse(old.keepDoneMillis()),
-                old.fairness());
+                old.fairness(),
+                change.skipDead().orElse(old.skipDead()));
         queue.done.expire(queue.settings.keepDoneMillis(), state.nowMillis());
         queue.fill(state.nowNanos);
         queue.tokenNanos = queue.settings.rate().limits()

@@ -387,7 +387,8 @@ public final class RandomCommands {
                 random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)),
                 OptionalLong.empty(),
                 Fairness.Change.NONE,
-                QueueOptions.Change.NONE);
+                QueueOptions.Change.NONE,
+                Optional.empty());
     }
 
     private QueueCommand scheduling() {

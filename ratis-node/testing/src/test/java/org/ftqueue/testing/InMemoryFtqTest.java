@@ -335,6 +335,7 @@ class InMemoryFtqTest {
                 .maxBytes(2)
                 .deadLetterAfter(5, Label.of("results"))
                 .dropExpired(true)
+                .skipDead(true)
                 .apply()
                 .join();
         client.settings(JOBS)
@@ -346,7 +347,7 @@ class InMemoryFtqTest {
 
         QueueDetails queue = client.details(JOBS).join();
         assertThat(queue.settings())
-                .isEqualTo(new QueueSettings(false, true, 1, 2, Rate.perSecond(3), 4, 60_000, Fairness.NONE));
+                .isEqualTo(new QueueSettings(false, true, 1, 2, Rate.perSecond(3), 4, 60_000, Fairness.NONE, true));
         assertThat(queue.options()).isEqualTo(new QueueOptions(5, Optional.of(Label.of("results"))));
     }
 }

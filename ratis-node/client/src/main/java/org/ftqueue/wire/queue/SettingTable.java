@@ -144,6 +144,16 @@ public final class SettingTable {
                     13, Level.SEVENTH, "deadLetters", "dead-letter queue", Kind.LABEL)
             .flag("--dead-letters", "Label of the dead-letter queue (default for a new queue: LABEL.dead).");
 
+    /** The row of {@link QueueSettings#skipDead}. */
+    public static final OptionRow SKIP_DEAD = add(
+            QueueSettings::skipDead,
+            change -> change.skipDead().isPresent(),
+            OptionRow.of(14, Level.NINTH, "skipDead", "skip dead", Kind.SWITCH)
+                    .flag(
+                            "--skip-dead",
+                            "Let a group ('push --group') go on when one of its items becomes a dead letter, which "
+                                    + "breaks its order (default: off; on for a queue that SQS has created)."));
+
     private static final List<OptionRow> ROWS = Stream.concat(
                     Stream.of(MAX_DELIVERIES, DEAD_LETTERS), SETTINGS.stream().map(Setting::row))
             .toList();
@@ -181,7 +191,8 @@ public final class SettingTable {
                         given.smallNumber(GROUP_MAX_LEASED),
                         given.value(GROUP_RATE, Rate.class),
                         given.number(GROUP_MAX_ITEMS)),
-                new QueueOptions.Change(given.smallNumber(MAX_DELIVERIES), given.value(DEAD_LETTERS, String.class)));
+                new QueueOptions.Change(given.smallNumber(MAX_DELIVERIES), given.value(DEAD_LETTERS, String.class)),
+                given.value(SKIP_DEAD, Boolean.class));
     }
 
     // ---- what follows from the rows

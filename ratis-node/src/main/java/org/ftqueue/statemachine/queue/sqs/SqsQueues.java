@@ -19,6 +19,7 @@ import org.ftqueue.api.SqsCommands.SqsList;
 import org.ftqueue.api.SqsCommands.SqsSetQueue;
 import org.ftqueue.api.SqsReplies.Definition;
 import org.ftqueue.api.SqsReplies.Description;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Handlers;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
@@ -93,13 +94,25 @@ public final class SqsQueues {
             if (created instanceof Result.Rejected) {
                 return created;
             }
-            queues.write(queues.existing(ref)).setOptions(SqsSetQueue.NO_REDRIVE);
+            Queue queue = queues.write(queues.existing(ref));
+            queue.setOptions(SqsSetQueue.NO_REDRIVE);
+            queue.setSettings(queue.settings().withSkipDead(queues.follows(LevelRule.SQS_QUEUES_SKIP_DEAD)));
         }
         Result result = change(queues.write(queues.existing(ref)), set, call.stampNanos());
         if (key != null && !(result instanceof Result.Rejected)) {
             memory.changes().put(key, 0, 0, call.stampNanos());
         }
         return result;
+    }
+
+    /** Turns {@code skipDead} on in each queue that SQS has created, since its programs rely on Amazon's rule. */
+    public static void skipDeadInAll(QueueTable queues) {
+        for (int id : queues.ids().values()) {
+            if (queues.existing(QueueRef.of(id)).sqs().wasCreatedBySqs()) {
+                Queue queue = queues.write(id);
+                queue.setSettings(queue.settings().withSkipDead(true));
+            }
+        }
     }
 
     private static Result difference(QueueView queue, SqsSetQueue set) {

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.ftqueue.api.AccessCommand;
@@ -24,6 +26,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.api.SqsReplies.Description;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.command.definitions.file.Definitions;
@@ -58,6 +61,9 @@ record ClusterDefinitions(
         Operations operations) {
     private static final int READS_AT_ONCE = 500;
 
+    /** All settings of some queues, and which of those queues SQS has created. */
+    record Settings(SortedMap<Label, SettingValues> values, Set<Label> createdBySqs) {}
+
     static ClusterDefinitions read(Invocation shell, Scope scope) {
         shell.raftCluster("'ftq definitions'");
         if (shell.options().requestId().isPresent()) {
@@ -87,10 +93,10 @@ record ClusterDefinitions(
     }
 
     /** Returns all settings of those of these queues that exist. No listing has the visibility timeouts, so many are read at once. */
-    SortedMap<Label, SettingValues> settings(Collection<Label> labels) {
+    Settings settings(Collection<Label> labels) {
         List<QueueDetails> existing =
                 labels.stream().map(queues::get).filter(Objects::nonNull).toList();
-        SortedMap<Label, SettingValues> all = new ConcurrentSkipListMap<>();
+        Settings all = new Settings(new ConcurrentSkipListMap<>(), ConcurrentHashMap.newKeySet());
         for (int first = 0; first < existing.size(); first += READS_AT_ONCE) {
             List<QueueDetails> some = existing.subList(first, Math.min(existing.size(), first + READS_AT_ONCE));
             operations.readWaiting(client -> CompletableFuture.allOf(
@@ -99,18 +105,21 @@ record ClusterDefinitions(
         return all;
     }
 
-    private static CompletableFuture<Void> readInto(
-            Map<Label, SettingValues> all, QueueDetails queue, FtqClient client) {
+    private static CompletableFuture<Void> readInto(Settings all, QueueDetails queue, FtqClient client) {
         Label label = queue.summary().label();
         return client.read(new SqsCommands.SqsDescribe(label)).thenAccept(answer -> {
             if (answer.outcome() instanceof Outcome.Applied applied) {
-                all.put(
-                        label,
-                        SettingValues.of(queue)
-                                .with(
-                                        VisibilityTimeout.ROW,
-                                        VisibilityTimeout.of(SqsOps.DESCRIBE.decodeReply(applied.reply()))
-                                                .millis()));
+                Description described = SqsOps.DESCRIBE.decodeReply(applied.reply());
+                if (described.definition().createdMillis() != 0) {
+                    all.createdBySqs().add(label);
+                }
+                all.values()
+                        .put(
+                                label,
+                                SettingValues.of(queue)
+                                        .with(
+                                                VisibilityTimeout.ROW,
+                                                VisibilityTimeout.of(described).millis()));
             } else if (!(answer.outcome() instanceof Outcome.Rejected refusal
                     && refusal.reason() == Reason.NO_SUCH_QUEUE)) {
                 throw Failures.of(answer.request(), answer.outcome());

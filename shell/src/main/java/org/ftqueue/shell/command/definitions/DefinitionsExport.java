@@ -85,7 +85,8 @@ final class DefinitionsExport extends ShellCommand {
     }
 
     private static SortedMap<Label, SettingValues> queues(ClusterDefinitions cluster) {
-        Map<Label, SettingValues> all = cluster.settings(cluster.queues().keySet());
+        Map<Label, SettingValues> all =
+                cluster.settings(cluster.queues().keySet()).values();
         QueueDefaults defaults = new QueueDefaults(all);
         SortedMap<Label, SettingValues> queues = new TreeMap<>();
         all.forEach((label, values) -> {

@@ -23,11 +23,17 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
 
     void add() {
         QueueDefaults defaults = new QueueDefaults(file.queues());
-        Map<Label, SettingValues> current = cluster.settings(file.queues().keySet());
+        ClusterDefinitions.Settings settings = cluster.settings(file.queues().keySet());
+        Map<Label, SettingValues> current = settings.values();
         file.queues().forEach((label, given) -> {
             SettingValues now = current.get(label);
             if (now != null) {
-                update(label, now, given, defaults.of(label).with(given));
+                SettingValues whole = defaults.of(label).with(given);
+                update(
+                        label,
+                        now,
+                        given,
+                        settings.createdBySqs().contains(label) ? keepingSkipDead(label, now, given, whole) : whole);
             } else if (plan.require(cluster, Right.READ, label)) {
                 // Without that right, a queue that exists would look like a missing one.
                 create(label, defaults.of(label).with(given));
@@ -43,6 +49,18 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                                 + "; only 'ftq queue destroy' removes a queue");
             }
         });
+    }
+
+    /** The cluster turns {@code skipDead} on for SQS programs. So a file that omits the key has not asked to turn it off. */
+    private SettingValues keepingSkipDead(Label label, SettingValues now, SettingValues given, SettingValues whole) {
+        if (given.has(SettingTable.SKIP_DEAD)
+                || !now.value(SettingTable.SKIP_DEAD, Boolean.class).orElseThrow()) {
+            return whole;
+        }
+        plan.notes()
+                .add("queue '" + label + "' keeps 'skipDead: true', since SQS has created it;"
+                        + " add that key to the file, so that a new cluster gets it too");
+        return whole.with(SettingTable.SKIP_DEAD, true);
     }
 
     private static String contents(QueueDetails queue) {

@@ -89,6 +89,8 @@ final class QueueList extends ShellCommand {
         columns.add(Column.onlyData("cancelled"));
         columns.add(Column.onlyData(SettingTable.MAX_DELIVERIES.name()));
         columns.add(Column.onlyData(SettingTable.DEAD_LETTERS.name()));
+        columns.addAll(SettingsColumns.appendedColumns(
+                queues.stream().map(QueueDetails::settings).toList()));
         return columns;
     }
 
@@ -103,6 +105,7 @@ final class QueueList extends ShellCommand {
         cells.add(Cell.of(queue.outcomes().cancelled()));
         cells.add(Cell.Limit.onDeliveries(queue.options().maxDeliveries()));
         cells.add(Cell.of(queue.options().deadLettersOf(queue.summary().label())));
+        cells.addAll(SettingsColumns.appendedCells(queue.settings()));
         return cells;
     }
 

@@ -42,6 +42,7 @@ import picocli.CommandLine.Option;
             "  ftq queue set jobs --max-items 100000 --drop-expired",
             "  ftq queue set mail --rate 100/s --max-leased 20",
             "  ftq queue set imports --fair on --group-max-leased 5      see 'ftq help group'",
+            "  ftq queue set events --skip-dead on      a dead letter does not hold its group",
             "  ftq queue set celery --visibility-timeout 30m",
             "  ftq queue set reports --keep-done 24h      for 'ftq queue status'",
             "  ftq queue set mail --rate none --max-leased none      remove both limits"
@@ -119,6 +120,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 done.requestId()));
         fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings()), visibility));
         fields.addAll(SettingsColumns.lastFields(changes.appliedTo(now.settings())));
+        fields.addAll(SettingsColumns.appendedFields(changes.appliedTo(now.settings())));
         return operations.print(done, Result.one(fields));
     }
 }

@@ -90,11 +90,13 @@ final class QueueShow extends ShellCommand implements DashedWords {
         if (!shell.output().forPeople()) {
             fields.addAll(JobTimes.fields(details));
             fields.add(Field.onlyData("unconverted", details.unconverted()));
+            fields.addAll(SettingsColumns.appendedFields(details.settings()));
             fields.add(new Field(
                     Column.onlyJson("diagnosis"),
                     DiagnosisOutput.cell(details.traffic().diagnosis())));
             return shell.print(Result.one(fields));
         }
+        fields.addAll(SettingsColumns.appendedFields(details.settings()));
         // One line has no space for all.
         List<Result> further = new ArrayList<>(JobTimes.tables(details));
         if (!details.outcomes().equals(QueueOutcomes.NONE)) {

@@ -20,7 +20,12 @@ final class SettingsColumns {
 
     /** These follow the outcomes, for the same reason. */
     private static final List<SettingTable.Setting> LAST = SettingTable.settings().stream()
-            .filter(setting -> setting.row().level().isAbove(Level.FOURTH))
+            .filter(setting -> setting.row().level().equals(Level.FIFTH))
+            .toList();
+
+    /** These follow all other columns, for the same reason. */
+    private static final List<SettingTable.Setting> APPENDED = SettingTable.settings().stream()
+            .filter(setting -> setting.row().level().isAbove(Level.FIFTH))
             .toList();
 
     private SettingsColumns() {}
@@ -33,7 +38,7 @@ final class SettingsColumns {
         return columns;
     }
 
-    /** Returns the columns of the settings from level 5 on. */
+    /** Returns the columns of the settings of level 5. */
     static List<Column> lastColumns(List<QueueSettings> all) {
         return columns(LAST, all);
     }
@@ -85,6 +90,21 @@ final class SettingsColumns {
     /** Returns the {@link #lastColumns} of one queue with their cells. */
     static List<Field> lastFields(QueueSettings settings) {
         return fields(lastColumns(List.of(settings)), lastCells(settings));
+    }
+
+    /** Returns the columns of the settings above level 5. */
+    static List<Column> appendedColumns(List<QueueSettings> all) {
+        return columns(APPENDED, all);
+    }
+
+    /** Returns a cell for each of the {@link #appendedColumns}. */
+    static List<Cell> appendedCells(QueueSettings settings) {
+        return cells(APPENDED, settings);
+    }
+
+    /** Returns the {@link #appendedColumns} of one queue with their cells. */
+    static List<Field> appendedFields(QueueSettings settings) {
+        return fields(appendedColumns(List.of(settings)), appendedCells(settings));
     }
 
     private static List<Field> fields(List<Column> columns, List<Cell> cells) {

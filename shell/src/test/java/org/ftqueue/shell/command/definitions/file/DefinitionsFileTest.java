@@ -62,7 +62,8 @@ class DefinitionsFileTest {
                         Rate.perSecond(100),
                         20,
                         86_400_000,
-                        new Fairness(true, 2, new Rate(1, 10_000), 50)));
+                        new Fairness(true, 2, new Rate(1, 10_000), 50),
+                        false));
         assertThat(mail.optionsAfter(QueueOptions.DEFAULT))
                 .isEqualTo(new QueueOptions(0, Optional.of(Label.of("none"))));
         assertThat(read.schedules().get("tick").item()).containsExactly(-1, 0);
