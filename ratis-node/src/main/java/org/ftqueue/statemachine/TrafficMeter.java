@@ -140,4 +140,9 @@ final class TrafficMeter implements Traffic {
     public RecentJobs jobs(int queueId, long balance, boolean withNames) {
         return jobs.recent(queueId, balance, withNames);
     }
+
+    @Override
+    public long longestDoneMillis(int queueId) {
+        return jobs.longestDoneMillis(queueId);
+    }
 }

@@ -38,6 +38,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.ResultWait;
+import org.ftqueue.wire.SqsConsumers;
 import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
@@ -145,6 +146,45 @@ class DiagnosisTest {
                         "longRun",
                         "and earlier runs took at most",
                         Stage::hangAfterShortRuns),
+                stuck(
+                        "a hung job while others finish",
+                        "longRun",
+                        "job 1-0 has run on cy for",
+                        stage -> stage.hold("cy").runShortJobs()),
+                stuck(
+                        "a hung job behind jobs for next week",
+                        "longRun",
+                        "job 1-500 has run on cy for",
+                        stage -> stage.push(500, PushOptions.NONE.delayedBy(168 * HOUR))
+                                .hold("cy")
+                                .runShortJobs()),
+                stuck(
+                        "a hung job beside one with progress",
+                        "longRun",
+                        "job 1-1 has run on cy for",
+                        stage -> stage.hold("bo").report(20 * SECOND).hold("cy").runShortJobs()),
+                stuck(
+                        "a job whose progress has stopped while others finish",
+                        "longRun",
+                        "job 1-0 has run on cy for",
+                        stage -> stage.hold("cy").report(HOUR).runShortJobs()),
+                stuck(
+                        "a hung job long after a run that timed out",
+                        "longRun",
+                        "has run on cy for",
+                        stage -> stage.afterLongRun(new QueueCommand.Reject(new Lease(1, 0, 1)))),
+                quiet(
+                        "a long job with progress among short ones",
+                        "working",
+                        stage -> stage.hold("cy").report(20 * SECOND).runShortJobs()),
+                quiet(
+                        "a rare long job among short ones",
+                        "working",
+                        stage -> stage.afterLongRun(new QueueCommand.Acknowledge(new Lease(1, 0, 1)))),
+                quiet(
+                        "the backoff of an SQS consumer among short jobs",
+                        "working",
+                        stage -> stage.hold(SqsConsumers.workerAt("127.0.0.1")).runShortJobs()),
                 stuck(
                         "a job whose progress has stopped",
                         "running",
@@ -460,7 +500,26 @@ class DiagnosisTest {
         }
 
         Stage reportEvery(long millis) {
-            work(HOUR).warmUp(100);
+            return work(HOUR).warmUp(100).report(millis);
+        }
+
+        /** Pushes a job, which this worker takes and does not end. */
+        Stage hold(String worker) {
+            return push(1).apply(new QueueCommand.TakeItems(new QueueCommand.Take(List.of(QUEUE), 1, HOUR), worker));
+        }
+
+        Stage runShortJobs() {
+            return work(10).pushEvery(SECOND, PushOptions.NONE);
+        }
+
+        /** The first run ends after two minutes, and has left the recent figures when the second begins. */
+        void afterLongRun(QueueCommand end) {
+            hold("bo").warmUp(2 * MINUTE).apply(end).warmUp(20 * MINUTE);
+            hold("bo").warmUp(SECOND).apply(new QueueCommand.Acknowledge(new Lease(1, 1, 1)));
+            hold("cy").runShortJobs();
+        }
+
+        Stage report(long millis) {
             return every(
                     millis,
                     () -> apply(JobCommand.Checkpoint.of(

@@ -221,6 +221,12 @@ public final class JobMeter {
         return queue == null ? RecentJobs.NONE : queue.figures(balance, withNames, nowNanos);
     }
 
+    /** Returns the longest recent run of a queue that ended with an acknowledgement, in milliseconds; 0 if none is known. */
+    public synchronized long longestDoneMillis(int queueId) {
+        QueueJobs queue = queues.get(queueId);
+        return queue == null ? 0 : queue.longestDoneMillis();
+    }
+
     /** Returns the histograms of at most {@value QueueSeries#MOST_NAMED} queues, and then those of all others. */
     public synchronized List<JobHistograms> histograms() {
         return series.histograms();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The recent jobs of one queue. Times are on the node's monotonic clock. */
 final class QueueJobs {
     private static final long WORKER_KEPT_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int OBJECT_BYTES = 144;
+    private static final int OBJECT_BYTES = 160;
     private static final int STRING_BYTES = 24;
     private static final int WORKER_KEY_BYTES = 24;
 
@@ -31,6 +31,8 @@ final class QueueJobs {
     /** The jobs that are in none of {@link #tasks}. */
     private final Tally unnamed;
 
+    private long longestDoneMillis;
+    private long longestDoneBeforeMillis;
     private Peak peak = Peak.NONE;
     private Peak peakBefore = Peak.NONE;
 
@@ -77,6 +79,13 @@ final class QueueJobs {
         }
         tally.add(ending, runMillis, nowNanos);
         all.add(ending, runMillis, nowNanos);
+        if (ending == Ending.ACKNOWLEDGED && runMillis > longestDoneMillis) {
+            longestDoneMillis = runMillis;
+        }
+    }
+
+    long longestDoneMillis() {
+        return Math.max(longestDoneMillis, longestDoneBeforeMillis);
     }
 
     /** Counts an attempt for the worker that has settled it. */
@@ -103,6 +112,8 @@ final class QueueJobs {
         tasks.values().forEach(task -> task.rotate(keptFromNanos));
         workers.values().forEach(worker -> worker.rotate(keptFromNanos));
         tasks.removeIf(task -> task.count() == 0);
+        longestDoneBeforeMillis = longestDoneMillis;
+        longestDoneMillis = 0;
         peakBefore = peak;
         peak = Peak.NONE;
     }

@@ -85,7 +85,7 @@ final class Diagnoser {
         } else if (facts.sample().refusedNumber() != StoredItem.NO_NUMBER) {
             return new Verdict(Cause.PUSH_REFUSED, times.refusedMillis());
         }
-        Verdict whole = queue.leasedCount() > 0 ? withLeases() : withoutLeases();
+        Verdict whole = queue.leasedCount() > 0 ? orHungJob(withLeases()) : withoutLeases();
         // A pause is on purpose, so it hides no fault of the other groups.
         boolean faultless = !whole.isStuck() && (whole.isHealthy() || whole.cause() == Cause.RUNNING);
         return facts.pausedGroup()
@@ -125,7 +125,7 @@ final class Diagnoser {
     private Verdict withLeases() {
         boolean reports = facts.sample().reports() != 0;
         long runMillis = Math.min(runMillis(), reports ? times.reportedMillis() : Long.MAX_VALUE);
-        long overdueMillis = Math.max(STUCK_MILLIS, Standstills.OVERDUE_FACTOR * times.usualMillis());
+        long overdueMillis = overdueMillis();
         boolean overdue = runMillis >= overdueMillis;
         boolean advances = reports && !overdue;
         boolean atLimit = facts.next() == Next.MAX_LEASED || facts.next() == Next.GROUP_MAX_LEASED;
@@ -154,6 +154,20 @@ final class Diagnoser {
         return advances || finishes() || times.usualMillis() > 0
                 ? moving(Cause.WORKING)
                 : new Verdict(Cause.RUNNING, runMillis);
+    }
+
+    /** One job can hang while the others finish or report progress. */
+    private Verdict orHungJob(Verdict ofQueue) {
+        return ofQueue.isStuck() || times.usualMillis() == 0
+                ? ofQueue
+                : facts.silentRun(times)
+                        .filter(run -> run.millis() >= overdueMillis())
+                        .map(run -> new Verdict(Cause.LONG_RUN, run.millis()))
+                        .orElse(ofQueue);
+    }
+
+    private long overdueMillis() {
+        return Math.max(STUCK_MILLIS, Standstills.OVERDUE_FACTOR * times.usualMillis());
     }
 
     /** A job that has just begun is not to blame for the time in which the queue was paused or had no worker. */

@@ -32,8 +32,10 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
 
     Sentence of(Verdict verdict) {
         Sentence sentence = sentence(verdict);
-        // The other jobs of the queue may finish beside these two.
-        boolean partial = verdict.cause() == Cause.GROUP_PAUSED || verdict.cause() == Cause.PUSH_REFUSED;
+        // The other jobs of the queue may finish beside these.
+        boolean partial = verdict.cause() == Cause.GROUP_PAUSED
+                || verdict.cause() == Cause.PUSH_REFUSED
+                || (verdict.cause() == Cause.LONG_RUN && verdict.stillMillis() > times.finishedMillis());
         return verdict.isStuck() && !partial
                 ? new Sentence(
                         "nothing has finished for " + span(verdict.stillMillis()) + ": " + sentence.finding(),
@@ -60,8 +62,7 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
             case RUNNING ->
                 new Sentence(
                         leased(), verdict.isStuck() ? askHolder() + "; if such runs are normal, report progress" : "");
-            case LONG_RUN ->
-                new Sentence(leased() + ", and earlier runs took at most " + span(times.usualMillis()), askHolder());
+            case LONG_RUN -> longRun();
             case PAUSED -> new Sentence("the queue is paused", "run " + command("queue resume"));
             case GROUP_PAUSED -> pausedGroup(facts.pausedGroup().orElseThrow(), verdict);
             case GROUP_BLOCKED ->
@@ -100,6 +101,20 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
         return (facts.sample().reports() == 0 ? "jobs finish" : "jobs report progress")
                 + (drainMillis >= 1_000 ? ", and the backlog will be gone in " + span(drainMillis) : "")
                 + (heldBack > 0 ? "; waiting for an earlier job of the same group: " + heldBack : "");
+    }
+
+    private Sentence longRun() {
+        return new Sentence(
+                facts.silentRun(times).map(this::silent).orElseGet(this::leased) + ", and earlier runs took at most "
+                        + span(times.usualMillis()),
+                askHolder() + "; if such runs are normal, report progress");
+    }
+
+    private String silent(QueueFacts.SilentRun run) {
+        String worker = run.holder().worker();
+        return (withNames ? "job " + queue().idOf(run.item()) : "a job") + " has run"
+                + (withNames && !worker.isEmpty() ? " on " + worker : "") + " for " + span(run.millis())
+                + " without progress";
     }
 
     private Sentence rate() {

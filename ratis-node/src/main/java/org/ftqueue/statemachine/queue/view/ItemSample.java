@@ -1,11 +1,13 @@
 package org.ftqueue.statemachine.queue.view;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -40,6 +42,7 @@ final class ItemSample {
     private final QueueView queue;
     private final QueueListing listing;
     private final List<StoredItem> leased = new ArrayList<>();
+    private final Map<Long, Long> reportsByJob = new TreeMap<>();
     private @Nullable StoredFailure lastFailure;
     private long refusedNumber = StoredItem.NO_NUMBER;
     private String refusal = "";
@@ -69,10 +72,26 @@ final class ItemSample {
             add(item);
         }
         // Jobs for next week can hide all others.
+        if (leased.size() < wanted) {
+            addLeasesAfter(last, wanted - leased.size());
+        }
         StoredItem due = tracked.nextNanos(Due.READY) == Deadline.NEVER ? null : tracked.next(Due.READY);
         if (due != null && due.number() > last && (leased.isEmpty() || !due.leaseHolds())) {
             add(due);
         }
+    }
+
+    /** Leases are due soon, so they are early in this order. */
+    private void addLeasesAfter(long number, int count) {
+        Iterator<StoredItem> items = queue.tracked().inHeap().until(Due.READY, Long.MAX_VALUE, StoredItem.NO_NUMBER);
+        Map<Long, StoredItem> found = new TreeMap<>();
+        for (int seen = 0; items.hasNext() && seen < MOST_UNREADY; seen++) {
+            StoredItem item = items.next();
+            if (item.leaseHolds() && item.number() > number) {
+                found.put(item.number(), item);
+            }
+        }
+        found.values().stream().limit(count).forEach(this::add);
     }
 
     private void add(StoredItem item) {
@@ -89,6 +108,7 @@ final class ItemSample {
         Optional<String> told = field.progress().flatMap(progress -> ResultWait.refusal(progress, lease));
         if (told.isEmpty()) {
             reports += field.checksum();
+            reportsByJob.put(item.number(), (long) field.checksum());
         } else if (refusedNumber == StoredItem.NO_NUMBER) {
             refusedNumber = item.number();
             refusal = told.get();
@@ -134,15 +154,21 @@ final class ItemSample {
                 .toList();
     }
 
-    private static Optional<Holder> holderOf(StoredItem item) {
+    /** Returns the holder of a leased item, if the item tells it. */
+    static Optional<Holder> holderOf(StoredItem item) {
         return item.holder().length == 0
                 ? Optional.empty()
                 : Optional.of(ItemCodec.holder(new WireReader(item.holder())));
     }
 
-    /** Returns the time of day at which {@link #firstLeased} was taken, if the item tells it. */
-    Optional<Instant> leasedAt() {
-        return holder().flatMap(Holder::since);
+    /** Returns the leased items whose progress and checkpoints are known, since they have none or are in the heap. */
+    Stream<StoredItem> observable() {
+        return leased.stream().filter(item -> !item.isOnDisk() || !StoredCheckpoints.mayExist(item));
+    }
+
+    /** Returns the part that each leased item has in {@link #reports}, by its number. */
+    Map<Long, Long> reportsByJob() {
+        return reportsByJob;
     }
 
     /** Returns the newest failure of an item that waits for its next run; null if there is none. */

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
@@ -11,6 +12,8 @@ import org.ftqueue.statemachine.queue.items.FairGroup;
 import org.ftqueue.statemachine.queue.items.GroupItems;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.SqsConsumers;
 
 /** What the replicated state says about the work of one frozen queue. */
 record QueueFacts(QueueListing listing, QueueView queue, Next next, ItemSample sample) {
@@ -72,8 +75,30 @@ record QueueFacts(QueueListing listing, QueueView queue, Next next, ItemSample s
 
     /** Returns for how long the first leased item has been held, if it tells that. */
     Optional<Long> leasedMillis() {
+        return sample.holder().flatMap(this::leasedMillis);
+    }
+
+    /** A leased job, and for how many milliseconds it has neither ended nor reported progress. */
+    record SilentRun(StoredItem item, Holder holder, long millis) {}
+
+    /** Returns the run that has been silent for longest. SQS consumers also hold leases for backoffs and due times, so theirs do not count. */
+    Optional<SilentRun> silentRun(Standstills.Times times) {
+        return sample.observable()
+                .flatMap(item -> silentRun(item, times).stream())
+                .max(Comparator.comparingLong(SilentRun::millis));
+    }
+
+    private Optional<SilentRun> silentRun(StoredItem item, Standstills.Times times) {
+        long reportedMillis = times.silentMillis().getOrDefault(item.number(), Long.MAX_VALUE);
+        return ItemSample.holderOf(item)
+                .filter(holder -> !SqsConsumers.isOne(holder.worker()))
+                .flatMap(holder -> leasedMillis(holder)
+                        .map(millis -> new SilentRun(item, holder, Math.min(millis, reportedMillis))));
+    }
+
+    private Optional<Long> leasedMillis(Holder holder) {
         long nowMillis = listing.dayMillis()
                 + TimeUnit.NANOSECONDS.toMillis(listing.traffic().sinceNanos(listing.stampNanos()));
-        return sample.leasedAt().map(at -> Math.max(0, nowMillis - at.toEpochMilli()));
+        return holder.since().map(at -> Math.max(0, nowMillis - at.toEpochMilli()));
     }
 }

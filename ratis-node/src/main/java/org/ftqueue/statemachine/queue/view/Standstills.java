@@ -20,6 +20,8 @@ public final class Standstills {
 
     private static final long REFUSAL_KEPT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    private static final long WEEK_NANOS = TimeUnit.DAYS.toNanos(7);
+
     private final LongSupplier clock;
 
     /** By queue id; replaced as a whole. */
@@ -37,10 +39,30 @@ public final class Standstills {
      * @param deliveredMillis none was delivered
      * @param reportedMillis  {@link ItemSample#reports} has not changed
      * @param refusedMillis   {@link ItemSample#refusedNumber} has not changed
-     * @param usualMillis     the longest of the last runs; 0 if none is known
+     * @param usualMillis     the longest of the last runs, and of the successful runs of the last week or two; 0 if none is known
+     * @param silentMillis    by item number: a value of {@link ItemSample#reportsByJob} has not changed
      */
     record Times(
-            long finishedMillis, long deliveredMillis, long reportedMillis, long refusedMillis, long usualMillis) {}
+            long finishedMillis,
+            long deliveredMillis,
+            long reportedMillis,
+            long refusedMillis,
+            long usualMillis,
+            Map<Long, Long> silentMillis) {}
+
+    /** The longest successful run of this week and of the week before, so that a nightly or weekly job counts as usual. */
+    private record LongestRun(long millis, long beforeMillis, long weekBeganNanos) {
+        LongestRun with(long runMillis, long nowNanos) {
+            if (longestMillis() == 0 || nowNanos - weekBeganNanos >= WEEK_NANOS) {
+                return new LongestRun(runMillis, millis, nowNanos);
+            }
+            return runMillis > millis ? new LongestRun(runMillis, beforeMillis, weekBeganNanos) : this;
+        }
+
+        long longestMillis() {
+            return Math.max(millis, beforeMillis);
+        }
+    }
 
     private record Unchanged(long value, long sinceNanos) {
         Unchanged after(Unchanged earlier) {
@@ -52,27 +74,39 @@ public final class Standstills {
         }
     }
 
-    private record Clocks(Unchanged finished, Unchanged delivered, Unchanged reported, Unchanged refused) {
+    private record Clocks(
+            Unchanged finished, Unchanged delivered, Unchanged reported, Unchanged refused, Map<Long, Unchanged> jobs) {
         /** Returns the clocks of a queue; those whose values are as they were earlier go on. */
         static Clocks of(QueueView queue, ItemSample sample, long nowNanos, @Nullable Clocks earlier) {
+            Map<Long, Unchanged> jobs = new TreeMap<>();
+            sample.reportsByJob().forEach((number, report) -> {
+                Unchanged job = new Unchanged(report, nowNanos);
+                jobs.put(number, earlier == null ? job : job.after(earlier.jobs.getOrDefault(number, job)));
+            });
             Clocks now = new Clocks(
                     new Unchanged(QueueCounts.poppedForRate(queue), nowNanos),
                     new Unchanged(queue.popped() + queue.unacknowledged(), nowNanos),
                     new Unchanged(sample.reports(), nowNanos),
-                    new Unchanged(sample.refusedNumber(), nowNanos));
+                    new Unchanged(sample.refusedNumber(), nowNanos),
+                    jobs.isEmpty() ? Map.of() : jobs);
             return earlier == null
                     ? now
                     : new Clocks(
                             now.finished.after(earlier.finished),
                             now.delivered.after(earlier.delivered),
                             now.reported.after(earlier.reported),
-                            now.refused.after(earlier.refused));
+                            now.refused.after(earlier.refused),
+                            now.jobs);
         }
     }
 
     /** @param clocks null while the queue has no work */
-    private record Watch(@Nullable Clocks clocks, long usualMillis) {
-        static final Watch NONE = new Watch(null, 0);
+    private record Watch(@Nullable Clocks clocks, long lastMillis, LongestRun longest) {
+        static final Watch NONE = new Watch(null, 0, new LongestRun(0, 0, 0));
+
+        long usualMillis() {
+            return Math.max(lastMillis, longest.longestMillis());
+        }
     }
 
     /** Creates it with a monotonic clock in nanoseconds. */
@@ -112,14 +146,15 @@ public final class Standstills {
         QueueFacts facts = new QueueFacts(listing, queue);
         Clocks before = earlier.clocks();
         boolean finished = before != null && before.finished().value() != QueueCounts.poppedForRate(queue);
-        long usualMillis = finished
+        long lastMillis = finished
                 ? longestMillis(listing.traffic()
                         .jobs(queue.id(), queue.balance(), false)
                         .attempts())
                 : 0;
         return new Watch(
                 facts.hasWork() ? Clocks.of(queue, facts.sample(), nowNanos, before) : null,
-                usualMillis > 0 ? usualMillis : earlier.usualMillis());
+                lastMillis > 0 ? lastMillis : earlier.lastMillis(),
+                earlier.longest().with(finished ? listing.traffic().longestDoneMillis(queue.id()) : 0, nowNanos));
     }
 
     private static long longestMillis(Attempts recent) {
@@ -131,12 +166,15 @@ public final class Standstills {
         long nowNanos = clock.getAsLong();
         Watch watch = watches.getOrDefault(queue.id(), Watch.NONE);
         Clocks clocks = Clocks.of(queue, sample, nowNanos, watch.clocks());
+        Map<Long, Long> silentMillis = new TreeMap<>();
+        clocks.jobs().forEach((number, job) -> silentMillis.put(number, job.millisUntil(nowNanos)));
         return new Times(
                 clocks.finished().millisUntil(nowNanos),
                 clocks.delivered().millisUntil(nowNanos),
                 clocks.reported().millisUntil(nowNanos),
                 clocks.refused().millisUntil(nowNanos),
-                Math.max(watch.usualMillis(), longestMillis(recent)));
+                Math.max(watch.usualMillis(), longestMillis(recent)),
+                silentMillis);
     }
 
     /** Notes that this node, as the leader, has refused a take from the queue for lack of space. */

@@ -28,6 +28,11 @@ public interface Traffic {
         }
 
         @Override
+        public long longestDoneMillis(int queueId) {
+            return 0;
+        }
+
+        @Override
         public long sinceNanos(long stampNanos) {
             return 0;
         }
@@ -70,4 +75,7 @@ public interface Traffic {
 
     /** Returns the recent jobs of a queue with this {@code QueueView.balance}; with its tasks and workers if {@code withNames}. */
     RecentJobs jobs(int queueId, long balance, boolean withNames);
+
+    /** Returns the longest of those runs that ended with an acknowledgement, in milliseconds; 0 if none is known. */
+    long longestDoneMillis(int queueId);
 }
