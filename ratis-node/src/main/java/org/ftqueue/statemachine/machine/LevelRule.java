@@ -129,7 +129,9 @@ public enum LevelRule {
     /** A queue that SQS has created has the setting {@code skipDead}, from its creation or from the raise to this level. */
     SQS_QUEUES_SKIP_DEAD(Level.NINTH),
 
-// Level 9: groups.
+    // Level 9: groups.
+    /** A dead letter keeps its place in its ordered group, and returns to it. Snapshots store these places. */
+    DEAD_LETTER_HOLDS_GROUP(Level.NINTH, "an item with a group that becomes a dead letter"),
 
 // Level 9: batches and schedules.
 

@@ -37,6 +37,7 @@ import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.items.TurnsFormat;
 import org.ftqueue.statemachine.queue.sqs.SqsMemory;
 import org.ftqueue.statemachine.queue.state.BatchTable;
+import org.ftqueue.statemachine.queue.state.HoldFormat;
 import org.ftqueue.statemachine.queue.state.IdEra;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueContext;
@@ -136,6 +137,7 @@ record QueueSnapshot(
             }
             if (level.isAtLeast(Level.NINTH)) {
                 out.writeBoolean(queue.settings().skipDead());
+                HoldFormat.write(out, queue);
             }
         }
     }
@@ -309,6 +311,7 @@ record QueueSnapshot(
         }
         if (level.isAtLeast(Level.NINTH)) {
             queue.setSettings(queue.settings().withSkipDead(in.readBoolean()));
+            HoldFormat.read(in, queue);
         }
         return queue;
     }

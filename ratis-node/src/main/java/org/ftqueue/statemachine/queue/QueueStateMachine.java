@@ -148,11 +148,11 @@ public final class QueueStateMachine implements StateMachine {
         DeliveryCursor cursor = new DeliveryCursor(queues);
         this.bookkeeping = new Bookkeeping(queues, changes, cursor.search());
         this.handlers = new Handlers(queues, bookkeeping);
-        DeadLetters deadLetters = new DeadLetters(queues);
+        this.scheduled = new ScheduledPushes(queues, handlers);
+        DeadLetters deadLetters = new DeadLetters(queues, scheduled);
         this.deliveries = new Deliveries(queues, bookkeeping, deadLetters);
         this.expiries = new Expiries(bookkeeping, deadLetters, new Failures(queues));
         Batches batches = new Batches(queues, creator -> creators.apply(creator));
-        this.scheduled = new ScheduledPushes(queues, handlers);
         this.pushes = new Pushes(queues, store, bookkeeping, batches, scheduled);
         this.followUps = new FollowUps(queues, bookkeeping, pushes);
         this.tasks = new SqsTasks(queues, bookkeeping, cursor, pushes, sqs);
@@ -558,7 +558,7 @@ public final class QueueStateMachine implements StateMachine {
     /** Returns the part of {@link #heldBytes} that is only reserved for what time can add. Passes over all queues. */
     public long reservedBytes() {
         return queues.freeze().values().stream()
-                        .mapToLong(queue -> queue.tracked().reservedBytes(queue.indexes()))
+                        .mapToLong(QueueView::reservedBytes)
                         .sum()
                 + queues.batches()
                         .after(Optional.empty())

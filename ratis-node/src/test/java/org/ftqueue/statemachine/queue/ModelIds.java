@@ -58,7 +58,7 @@ record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
             }
             item.saved = fromStart ? Checkpoints.NONE : item.saved;
             ModelQueue origin = state.find(QueueRef.of(item.origin.orElse(queue.label)));
-            if (origin == null || !state.fits(origin, List.of(item))) {
+            if (origin == null || !state.fitsMoved(origin, List.of(item))) {
                 undo.run();
                 return Expected.refusal(origin == null ? Reason.NO_SUCH_QUEUE : Reason.LIMIT_EXCEEDED);
             }

@@ -25,6 +25,13 @@ final class ModelItem {
 
     Optional<Label> group = Optional.empty();
     long number;
+
+    /** The number in its leases. It differs from its place only for a dead letter that has returned to its group. */
+    long leaseNumber;
+
+    /** Whether a schedule has pushed it into a group. */
+    boolean scheduled;
+
     ItemState state = ItemState.READY;
 
     /** The number in its last lease. */
@@ -111,6 +118,7 @@ final class ModelItem {
         ModelItem moved = new ModelItem(id, body, attributes, pushedAtMillis);
         moved.failure = failure;
         moved.group = group;
+        moved.scheduled = scheduled;
         moved.batch = batch;
         moved.saved = saved;
         return moved;
@@ -119,6 +127,7 @@ final class ModelItem {
     ModelItem copy() {
         ModelItem copy = moved();
         copy.number = number;
+        copy.leaseNumber = leaseNumber;
         copy.state = state;
         copy.delivery = delivery;
         copy.countedDeliveries = countedDeliveries;

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,11 @@ final class ModelQueue {
 
     /** When each key is forgotten, in nanoseconds. */
     final Map<Label, Long> keys = new TreeMap<>();
+
+    /** The places that its dead letters keep in their groups. */
+    final List<Place> places = new ArrayList<>();
+
+    record Place(Label group, long number, ItemId item, int deadQueueId) {}
 
     QueueOptions options;
     QueueSettings settings = QueueSettings.DEFAULT;
@@ -94,12 +100,21 @@ final class ModelQueue {
         List<ModelItem> next = new ArrayList<>();
         for (ModelItem item : items) {
             boolean ready = item.state == ItemState.READY;
-            if (ready && item.group.filter(waiting::contains).isEmpty()) {
+            if (ready && item.group.filter(waiting::contains).isEmpty() && !isBehindDeadLetter(item)) {
                 next.add(item);
             }
             item.group.filter(group -> leasing || !ready).ifPresent(waiting::add);
         }
         return next;
+    }
+
+    boolean isBehindDeadLetter(ModelItem item) {
+        return places.stream()
+                .anyMatch(place -> item.group.equals(Optional.of(place.group)) && place.number < item.number);
+    }
+
+    Optional<Place> placeOf(ModelItem item) {
+        return places.stream().filter(place -> place.item.equals(item.id)).findFirst();
     }
 
     long spacingNanos() {
@@ -142,9 +157,16 @@ final class ModelQueue {
     }
 
     void add(ModelItem item) {
-        item.number = pushed++;
+        Optional<Place> place = placeOf(item).filter(kept -> item.origin.isEmpty());
+        item.leaseNumber = pushed++;
+        item.number = place.map(Place::number).orElse(item.leaseNumber);
         arrivals++;
         items.add(item);
+        if (place.isPresent()) {
+            places.remove(place.get());
+            item.hasWaited = true;
+            items.sort(Comparator.comparingLong(each -> each.number));
+        }
     }
 
     void pop(List<ModelItem> gone) {
@@ -178,6 +200,7 @@ final class ModelQueue {
         ModelQueue copy = new ModelQueue(id, label, options);
         items.forEach(item -> copy.items.add(item.copy()));
         copy.keys.putAll(keys);
+        copy.places.addAll(places);
         copy.settings = settings;
         copy.pushed = pushed;
         copy.arrivals = arrivals;

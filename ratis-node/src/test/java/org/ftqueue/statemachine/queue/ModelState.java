@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.Checkpoints;
@@ -46,6 +47,7 @@ final class ModelState {
     /** By queue id, the size that the pushes of the running command may reach in any case. */
     final Map<Integer, Size> floors = new TreeMap<>();
 
+    BiPredicate<Label, Label> isGroupOfSchedule = (queue, group) -> false;
     QueueLimits limits = QueueLimits.DEFAULT;
     Level level = Level.NEWEST;
     int created;
@@ -95,6 +97,23 @@ final class ModelState {
 
     boolean fits(ModelQueue queue, List<ModelItem> added) {
         return fits(queue, added.size(), ModelQueue.bytes(added), Size.NONE);
+    }
+
+    /** A dead letter that has a place in the queue needs no space. */
+    boolean fitsMoved(ModelQueue queue, List<ModelItem> moved) {
+        List<ModelItem> others =
+                moved.stream().filter(item -> queue.placeOf(item).isEmpty()).toList();
+        return others.isEmpty() || fits(queue, others);
+    }
+
+    /** Forgets the places that no dead letter keeps any more. */
+    void freeGroups() {
+        for (ModelQueue queue : queues.values()) {
+            queue.places.removeIf(place -> queue.isFair()
+                    || queue.settings.skipDead()
+                    || !queues.containsKey(place.deadQueueId())
+                    || queues.get(place.deadQueueId()).item(place.item()).isEmpty());
+        }
     }
 
     boolean fitsPush(ModelQueue queue, List<ModelItem> added) {
@@ -303,7 +322,7 @@ final class ModelState {
             queue.failed += counted();
             fail(queue, item, "", Failure.LEASE_EXPIRED);
             makeReady(item);
-        } else if (!queue.isExhausted(item) || !die(queue, item)) {
+        } else if (!queue.isExhausted(item) || !die(queue, item, true)) {
             makeReady(item);
         }
     }
@@ -373,12 +392,12 @@ final class ModelState {
     /** Makes a dead letter of an item, or delays it if that cannot be. */
     GivenBack giveUp(ModelQueue queue, ModelItem item, String given, String otherwise, long delayMillis) {
         fail(queue, item, given, otherwise);
-        return die(queue, item)
+        return die(queue, item, !otherwise.equals(Failure.EXPIRED))
                 ? new GivenBack(Optional.of(queue.deadLetters()), 0)
                 : release(item, delayMillis == 0 ? MINUTE_MILLIS : delayMillis);
     }
 
-    private boolean die(ModelQueue queue, ModelItem item) {
+    private boolean die(ModelQueue queue, ModelItem item, boolean failed) {
         Label label = queue.deadLetters();
         if (label.equals(queue.label) || (item.origin.isPresent() && keepsDeadLetters(queue, item.origin.get()))) {
             return false;
@@ -401,6 +420,14 @@ final class ModelState {
                 last -> new Failure(last.reason(), last.at(), last.worker(), queue.label, item.countedDeliveries));
         queue.pop(List.of(item));
         dead.add(letter);
+        if (failed
+                && level.isAtLeast(Level.NINTH)
+                && item.group.isPresent()
+                && !item.scheduled
+                && !isGroupOfSchedule.test(queue.label, item.group.get())) {
+            queue.places.add(new ModelQueue.Place(item.group.get(), item.number, item.id, dead.id));
+        }
+        freeGroups();
         return true;
     }
 

@@ -106,6 +106,16 @@ public final class QueueModel {
         }
     }
 
+    public QueueModel() {
+        state.isGroupOfSchedule = (queue, group) -> schedules.values().stream()
+                .anyMatch(schedule ->
+                        group.equals(Label.of("schedule:" + schedule.name())) && pushesTo(schedule, queue, group));
+    }
+
+    private static boolean pushesTo(ScheduleDefinition schedule, Label queue, Label group) {
+        return schedule.queue().equals(queue) && schedule.options().group().equals(Optional.of(group));
+    }
+
     long itemCount() {
         return state.queues.values().stream()
                 .mapToLong(queue -> queue.items.size())
@@ -158,6 +168,7 @@ public final class QueueModel {
         batchesOfWorker = null;
         groupsOfWorker.clear();
         state.floors.clear();
+        state.freeGroups();
         state.followConversions();
         state.batches.endDue(this::step);
     }
@@ -170,6 +181,7 @@ public final class QueueModel {
 
     private Expected step(QueueCommand command) {
         Expected answer = effect(command);
+        state.freeGroups();
         state.noteWaits();
         return answer;
     }
@@ -264,6 +276,7 @@ public final class QueueModel {
         return on(((Purge) command).queue(), queue -> {
             int size = queue.items.size();
             queue.items.clear();
+            queue.places.clear();
             queue.turns.forgetPaces();
             return Expected.number(size);
         });
@@ -351,6 +364,12 @@ public final class QueueModel {
             item.ttlNanos = TimeUnit.MILLISECONDS.toNanos(options.ttlMillis());
             item.group = options.group();
             item.unique = options.unique();
+            item.scheduled = state.level.isAtLeast(Level.NINTH)
+                    && item.group.isPresent()
+                    && Optional.ofNullable(options.attributes().values().get(ScheduleDefinition.NAME_ATTRIBUTE))
+                            .map(schedules::get)
+                            .filter(schedule -> pushesTo(schedule, queue.label, item.group.get()))
+                            .isPresent();
             options.batch().ifPresent(name -> state.batches.join(item, name));
             state.givenIds.add(item.id);
             if (dueDay > state.dayMillis) {
@@ -423,7 +442,7 @@ public final class QueueModel {
             return Expected.refusal(Reason.MALFORMED);
         }
         List<ModelItem> taken = batch(movable, count, true);
-        if (!taken.isEmpty() && !(state.fits(to, taken) && to.turns.admits(taken))) {
+        if (!taken.isEmpty() && !(state.fitsMoved(to, taken) && to.turns.admits(taken))) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
         from.pop(taken);
@@ -481,13 +500,13 @@ public final class QueueModel {
         item.undeliveredExpiresNanos = state.level.isAtLeast(Level.FOURTH) ? item.expiresNanos : NEVER;
         item.expiresNanos = NEVER;
         QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
-        return new TakenItem(new Lease(queue.id, item.number, item.delivery), record);
+        return new TakenItem(new Lease(queue.id, item.leaseNumber, item.delivery), record);
     }
 
     private Optional<ModelItem> itemOf(Lease lease) {
         return Optional.ofNullable(state.queues.get(lease.queueId()))
                 .flatMap(queue -> queue.items.stream()
-                        .filter(each -> each.number == lease.item())
+                        .filter(each -> each.leaseNumber == lease.item())
                         .findFirst());
     }
 

@@ -150,12 +150,13 @@ final class SqsModel {
                 ? Optional.empty()
                 : queue.items.stream()
                         .filter(item -> item.group.equals(group) && !taken.contains(item))
-                        .findFirst();
+                        .findFirst()
+                        .filter(item -> !queue.isBehindDeadLetter(item));
     }
 
     private static boolean isHeld(ModelQueue queue, Lease lease) {
         return queue.items.stream()
-                .anyMatch(item -> item.number == lease.item()
+                .anyMatch(item -> item.leaseNumber == lease.item()
                         && item.delivery == lease.delivery()
                         && item.state == ItemState.LEASED);
     }
@@ -165,7 +166,7 @@ final class SqsModel {
         Lease lease = change.lease();
         ModelQueue queue = model.state.queues.get(lease.queueId());
         ModelItem item = queue.items.stream()
-                .filter(each -> each.number == lease.item())
+                .filter(each -> each.leaseNumber == lease.item())
                 .findFirst()
                 .orElse(null);
         boolean late = change.seconds() == Change.DELETE && item != null && !isHeld(queue, lease);

@@ -217,9 +217,7 @@ public final class Batches {
                     && (QueueOps.growth(step).kind() == Growth.Kind.FREES || step instanceof Checkpoint)) {
                 // If the lease is lost, the whole transaction is rejected.
                 QueueView queue = queues.read(settlement.lease().queueId());
-                StoredItem item = queue == null
-                        ? null
-                        : queue.tracked().get(settlement.lease().item());
+                StoredItem item = queue == null ? null : queue.itemOf(settlement.lease());
                 ofWorker.add(item == null ? 0 : item.extras().batchId());
             }
         }

@@ -30,9 +30,11 @@ public final class DeadLetters {
     private static final int LONGEST_CHAIN = 16;
 
     private final QueueTable queues;
+    private final ScheduledPushes schedules;
 
-    public DeadLetters(QueueTable queues) {
+    public DeadLetters(QueueTable queues, ScheduledPushes schedules) {
         this.queues = queues;
+        this.schedules = schedules;
     }
 
     /** Returns the dead-letter queue of a queue; null if it does not exist, or is the queue itself. */
@@ -62,6 +64,21 @@ public final class DeadLetters {
 
     private static boolean isNamedAfter(Label deadLetters, Label queue) {
         return QueueOptions.DEFAULT.deadLettersOf(queue).equals(Optional.of(deadLetters));
+    }
+
+    /** As {@link #move}, for an item whose attempt has failed. It holds its group, unless a schedule has pushed it. */
+    Optional<Label> moveFailed(Queue queue, long stampNanos, StoredItem item, StoredItem failed) {
+        Optional<Label> label = move(queue, stampNanos, item, failed);
+        Label group = item.extras().group();
+        if (label.isPresent()
+                && group != null
+                && queue.holdsGroups()
+                && !item.extras().has(Ties.SCHEDULED)
+                && !schedules.ownsGroup(queue.label(), group)) {
+            int deadId = queues.existing(QueueRef.of(label.get())).id();
+            queue.hold(group, item.number(), queue.idOf(item), deadId, stampNanos);
+        }
+        return label;
     }
 
     /**

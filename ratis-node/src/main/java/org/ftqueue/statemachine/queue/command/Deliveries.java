@@ -112,7 +112,7 @@ public final class Deliveries {
         if (isExhausted(queue, item) && item.leaseHolds() && queues.follows(LevelRule.STRANDED_ITEM_WAITS)) {
             endLease(queue, stampNanos, item, after, 0, true);
         } else if (!isExhausted(queue, item)
-                || deadLetters.move(queue, stampNanos, item, after).isEmpty()) {
+                || deadLetters.moveFailed(queue, stampNanos, item, after).isEmpty()) {
             queue.makeReady(item, after);
         }
     }
@@ -292,7 +292,7 @@ public final class Deliveries {
      */
     private GivenBack endLease(
             Queue queue, long stampNanos, StoredItem item, StoredItem after, long delayMillis, boolean dead) {
-        Optional<Label> movedTo = dead ? deadLetters.move(queue, stampNanos, item, after) : Optional.empty();
+        Optional<Label> movedTo = dead ? deadLetters.moveFailed(queue, stampNanos, item, after) : Optional.empty();
         if (movedTo.isPresent()) {
             return new GivenBack(movedTo, 0);
         }

@@ -277,6 +277,8 @@ public final class Pushes {
         Label unique = push.options().unique().orElse(null);
         PushOptions options = push.options();
         int attributeBytes = large.length + options.attributes().storedBytes();
+        boolean scheduled =
+                queues.follows(LevelRule.DEAD_LETTER_HOLDS_GROUP) && schedules.isRunInGroup(queue.label(), options);
         ItemExtras extras = ItemExtras.of(
                         null,
                         attributeBytes,
@@ -284,7 +286,8 @@ public final class Pushes {
                         null,
                         FairQueues.groupOf(queue, options).orElse(null))
                 .withLarge(large.length)
-                .withTies(Ties.toBatch(batchId) | (unique == null ? 0 : Ties.UNIQUE));
+                .withTies(
+                        Ties.toBatch(batchId) | (unique == null ? 0 : Ties.UNIQUE) | (scheduled ? Ties.SCHEDULED : 0));
         List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push, large);
         boolean delayed = isDelayed(options);
         if (delayed
@@ -346,14 +349,21 @@ public final class Pushes {
         return queues.follows(LevelRule.ITEM_RECORDS) ? item.with(item.extras().moved(from.idOf(item), false)) : item;
     }
 
-    /** Adds items that come from another queue, all or none, whatever the limits of their groups are. Returns null if they fit. */
+    /**
+     * Adds items that come from another queue, all or none, whatever the limits of their groups are. Returns null if they fit. A dead
+     * letter with a place here always fits, since its own group may have filled the queue.
+     */
     @Nullable
     Result append(Queue queue, long stampNanos, List<StoredItem> items) {
-        Result refusal = Capacity.refusal(
-                queues,
-                queue,
-                items.size(),
-                items.stream().mapToLong(item -> item.body().length()).sum());
+        List<StoredItem> atEnd =
+                items.stream().filter(item -> queue.holdOf(item) == null).toList();
+        Result refusal = atEnd.isEmpty() && !items.isEmpty()
+                ? null
+                : Capacity.refusal(
+                        queues,
+                        queue,
+                        atEnd.size(),
+                        atEnd.stream().mapToLong(item -> item.body().length()).sum());
         if (refusal == null) {
             refusal = expiringRefusal(
                     queue,

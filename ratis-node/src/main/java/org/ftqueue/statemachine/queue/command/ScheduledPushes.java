@@ -243,6 +243,26 @@ public final class ScheduledPushes {
         return schedule != null && isLastRun(schedule, waiting);
     }
 
+    /** Returns whether a push is the run of a schedule in a group, at its due time or by {@code schedule run}. */
+    boolean isRunInGroup(Label queue, PushOptions options) {
+        String name =
+                options.group().isEmpty() ? null : options.attributes().values().get(ScheduleDefinition.NAME_ATTRIBUTE);
+        return name != null && pushesTo(name, queue, options.group().get());
+    }
+
+    /** Returns whether a group is the one that keeps the runs of a schedule apart. Its items from below level 9 have no mark. */
+    boolean ownsGroup(Label queue, Label group) {
+        String name = group.toString();
+        return name.startsWith(KEY_PREFIX) && pushesTo(name.substring(KEY_PREFIX.length()), queue, group);
+    }
+
+    private boolean pushesTo(String schedule, Label queue, Label group) {
+        return definitionOf(schedule)
+                .filter(found ->
+                        found.queue().equals(queue) && found.options().group().equals(Optional.of(group)))
+                .isPresent();
+    }
+
     private @Nullable StoredSchedule ownerOfKey(PushOptions options) {
         String key = options.unique().map(Label::toString).orElse("");
         return key.startsWith(KEY_PREFIX) && queues.follows(LevelRule.SCHEDULE_OWNS_ITS_KEY)

@@ -129,7 +129,7 @@ public final class Takes {
             if (first.extras().expires() && queues.follows(LevelRule.TTL_SURVIVES_UNCOUNTED_DELIVERY)) {
                 leased = leased.with(leased.extras().suspendedUntil(first.expiresAtNanos()));
             }
-            if (!answer.add(queue, new Lease(queue.id(), leased.number(), leased.deliveries()), leased)) {
+            if (!answer.add(queue, queue.leaseOf(leased), leased)) {
                 break;
             }
             if (leaseMillis > 0) {

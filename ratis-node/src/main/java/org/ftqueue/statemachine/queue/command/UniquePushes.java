@@ -55,7 +55,8 @@ record UniquePushes(QueueTable queues, ItemStore store, RunningJobs running) {
                     "item " + queue.idOf(item)
                             + " waits with this unique key, and is a member of another batch; put the name of the batch into the key");
         }
-        long ties = batchId == 0 ? extras.ties() : Ties.toBatch(batchId) | Ties.UNIQUE;
+        long ties =
+                batchId == 0 ? extras.ties() : Ties.toBatch(batchId) | Ties.UNIQUE | (extras.ties() & Ties.SCHEDULED);
         if (options.replace()) {
             int moreBytes = stored.length - item.body().length();
             Result refusal = moreBytes > 0 ? growthRefusal(queue, moreBytes) : null;

@@ -89,7 +89,7 @@ public final class DeliveryCursor {
 
     /** Returns the item of a lease that has not expired, to send it again; null if there is none, or its chunk is missing. */
     public @Nullable StoredItem stillLeased(QueueView queue, Lease lease) {
-        StoredItem item = queue.tracked().get(lease.item());
+        StoredItem item = queue.itemOf(lease);
         return item == null
                         || item.deliveries() != lease.delivery()
                         || queue.tracked().stateOf(item) != ItemState.LEASED

@@ -84,11 +84,11 @@ public final class ItemsAhead {
         return ready && !item.isOnDisk() && ReadyItems.allowed(queue, stampNanos) > 0 ? item : null;
     }
 
-    /** Returns {@link StoredItem#NO_NUMBER} if the group has no later item, or goes on in a part on disk. */
+    /** Returns {@link StoredItem#NO_NUMBER} if the group has no later item, or goes on in a part on disk or with a dead letter. */
     private static long trackedAfter(QueueView queue, Label name, long number) {
         Group group = queue.groups().get(name);
         long next = group.trackedAfter(number);
-        return next < group.firstOnDisk() ? next : StoredItem.NO_NUMBER;
+        return next < Math.min(group.firstOnDisk(), group.firstHeld()) ? next : StoredItem.NO_NUMBER;
     }
 
     // ---- items on disk

@@ -149,7 +149,7 @@ public final class TransactionWants {
                             || step instanceof Checkpoint)) {
                 Lease lease = settlement.lease();
                 QueueView queue = queues.read(lease.queueId());
-                StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
+                StoredItem item = queue == null ? null : queue.itemOf(lease);
                 if (queue != null && item != null && item.body() instanceof ColdBody body) {
                     found.put(body, new GivenBack(queue, item));
                 }

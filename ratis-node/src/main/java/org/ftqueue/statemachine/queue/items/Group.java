@@ -13,13 +13,19 @@ import org.pcollections.TreePSet;
  * @param tracked the numbers of those that are {@link TrackedItems}
  * @param parts   the first numbers of its parts on disk
  * @param leased  how many are leased; more than one only after an SQS receive
+ * @param hold    its first place that a dead letter keeps; null if there is none
  */
-public record Group(Label name, PackedRows tracked, TreePSet<Long> parts, int leased) {
+public record Group(
+        Label name,
+        PackedRows tracked,
+        TreePSet<Long> parts,
+        int leased,
+        @Nullable Hold hold) {
     private static final TreePSet<Long> NO_NUMBERS = TreePSet.empty();
 
     /** Returns a group without items. */
     static Group named(Label name) {
-        return new Group(name, PackedRows.empty(), NO_NUMBERS, 0);
+        return new Group(name, PackedRows.empty(), NO_NUMBERS, 0, null);
     }
 
     /** Returns the bytes of heap that the name of a group takes; 0 for null. */
@@ -27,9 +33,14 @@ public record Group(Label name, PackedRows tracked, TreePSet<Long> parts, int le
         return name == null ? 0 : HeapSize.WRAPPER + HeapSize.bytes(name.utf8().length);
     }
 
-    /** Returns the lowest number; {@link StoredItem#NO_NUMBER} if it has no item. */
+    /** Returns the lowest number of an item or a hold; {@link StoredItem#NO_NUMBER} if it has neither. */
     long first() {
-        return Math.min(tracked.first, firstOnDisk());
+        return Math.min(Math.min(tracked.first, firstOnDisk()), firstHeld());
+    }
+
+    /** Returns the lowest number that a dead letter keeps, or {@link StoredItem#NO_NUMBER}. */
+    public long firstHeld() {
+        return hold == null ? StoredItem.NO_NUMBER : hold.place();
     }
 
     /** Returns the lowest number of a tracked item above this one, or {@link StoredItem#NO_NUMBER}. */
@@ -53,14 +64,18 @@ public record Group(Label name, PackedRows tracked, TreePSet<Long> parts, int le
     }
 
     Group plus(long number, int leases) {
-        return new Group(name, tracked.plus(Row.of(number)), parts, leased + leases);
+        return new Group(name, tracked.plus(Row.of(number)), parts, leased + leases, hold);
     }
 
     Group minus(long number, int leases) {
-        return new Group(name, tracked.minus(number), parts, leased - leases);
+        return new Group(name, tracked.minus(number), parts, leased - leases, hold);
     }
 
     Group withParts(TreePSet<Long> firstNumbers) {
-        return new Group(name, tracked, firstNumbers.isEmpty() ? NO_NUMBERS : firstNumbers, leased);
+        return new Group(name, tracked, firstNumbers.isEmpty() ? NO_NUMBERS : firstNumbers, leased, hold);
+    }
+
+    Group withHold(@Nullable Hold first) {
+        return new Group(name, tracked, parts, leased, first);
     }
 }

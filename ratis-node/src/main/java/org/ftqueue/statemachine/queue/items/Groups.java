@@ -10,7 +10,7 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The groups of one queue that have a tracked item or a part of their own on disk. Other groups cost nothing here. Only
+ * The groups of one queue that have a tracked item, a {@link Hold}, or a part of their own on disk. Other groups cost nothing here. Only
  * {@link TrackedItems} changes them. Each change costs O(log n); a copy costs nothing.
  */
 public final class Groups {

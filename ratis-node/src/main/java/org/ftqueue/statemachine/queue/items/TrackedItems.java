@@ -36,6 +36,7 @@ public final class TrackedItems implements TrackedItemsView {
     /** Is copied before each change, so that a queue without groups has no object of its own. */
     private Groups groups = Groups.NONE;
 
+    private HeldGroups heldGroups = HeldGroups.NONE;
     private Grouping grouping = OrderedGrouping.INSTANCE;
     private Unconverted unconverted = Unconverted.NONE;
 
@@ -71,6 +72,7 @@ public final class TrackedItems implements TrackedItemsView {
         TrackedItems copy = new TrackedItems(inHeap.copy());
         copy.onDisk = onDisk;
         copy.groups = groups;
+        copy.heldGroups = heldGroups;
         copy.unconverted = unconverted;
         copy.grouping = grouping.copy();
         copy.movableBodyBytes = movableBodyBytes;
@@ -98,6 +100,11 @@ public final class TrackedItems implements TrackedItemsView {
     @Override
     public Groups groups() {
         return groups;
+    }
+
+    @Override
+    public HeldGroups heldGroups() {
+        return heldGroups;
     }
 
     @Override
@@ -169,7 +176,16 @@ public final class TrackedItems implements TrackedItemsView {
 
     /** Returns the bytes of heap that they take now. */
     public long heldBytes() {
-        return inHeap.heldBytes() + onDisk.heldBytes() + groups.heldBytes() + grouping.heldBytes();
+        return inHeap.heldBytes()
+                + onDisk.heldBytes()
+                + groups.heldBytes()
+                + heldGroups.heldBytes()
+                + grouping.heldBytes();
+    }
+
+    @Override
+    public long bytesOfFurtherHolds() {
+        return heldGroups.bytesOfFurther(leased - ungroupedLeases);
     }
 
     @Override
@@ -268,6 +284,21 @@ public final class TrackedItems implements TrackedItemsView {
                 Objects.requireNonNull(part.groups().only()),
                 group -> group.withParts(group.parts().minus(part.first())));
         groups.removePart(part);
+    }
+
+    /** Keeps a place in an ordered group for an item that has left. */
+    public void addHold(Hold hold) {
+        setHolds(heldGroups.plus(hold), hold.group());
+    }
+
+    /** Removes one of the {@link #heldGroups}' holds. */
+    public void removeHold(Hold hold) {
+        setHolds(heldGroups.minus(hold), hold.group());
+    }
+
+    private void setHolds(HeldGroups after, Label changed) {
+        heldGroups = after;
+        change(changed, group -> group.withHold(after.of(changed)));
     }
 
     /** Changes a group in a new copy of {@link #groups}, and the standings of its first items. */

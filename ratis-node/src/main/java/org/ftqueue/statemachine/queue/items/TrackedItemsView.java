@@ -18,6 +18,11 @@ public interface TrackedItemsView {
     /** Returns the groups, to look at. */
     Groups groups();
 
+    HeldGroups heldGroups();
+
+    /** Returns the bytes of heap that the holds would take, if all leased items of an ordered queue became dead letters. */
+    long bytesOfFurtherHolds();
+
     QueueKind kind();
 
     Unconverted unconverted();

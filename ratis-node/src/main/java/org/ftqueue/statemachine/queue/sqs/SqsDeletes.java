@@ -54,7 +54,7 @@ public final class SqsDeletes {
     /** Deletes a message that has not been moved since its delivery, and whose queue exists. Needs nothing from disk. */
     Result inPlace(Lease lease, long stampNanos) {
         QueueView queue = queues.existing(QueueRef.of(lease.queueId()));
-        StoredItem item = queue.tracked().get(lease.item());
+        StoredItem item = queue.itemOf(lease);
         if (item == null || item.deliveries() < lease.delivery() || !keepsOrder(queue, item, lease)) {
             return NOT_DELETED;
         }
@@ -112,7 +112,7 @@ public final class SqsDeletes {
 
     /** An item that was delivered stays tracked until it leaves its queue. */
     private boolean isInPlace(Lease lease) {
-        return queues.existing(QueueRef.of(lease.queueId())).tracked().get(lease.item()) != null;
+        return queues.existing(QueueRef.of(lease.queueId())).itemOf(lease) != null;
     }
 
     private static ItemId idOf(QueueView source, Handle handle) {

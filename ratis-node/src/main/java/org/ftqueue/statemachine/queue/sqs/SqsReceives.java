@@ -168,7 +168,7 @@ public final class SqsReceives {
             return Result.noItem(next, queue);
         }
         for (StoredItem item : items) {
-            Lease lease = new Lease(queue.id(), item.number(), item.deliveries());
+            Lease lease = queue.leaseOf(item);
             if (batch.add(queue, lease, item)) {
                 handlers.apply(call, new QueueCommand.Extend(lease, item.leaseMillis()));
             }

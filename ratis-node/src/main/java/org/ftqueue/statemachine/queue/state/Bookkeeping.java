@@ -57,6 +57,7 @@ public final class Bookkeeping {
 
     /** Ends an operation within a transaction. No timer runs before {@link #afterChange}, so that notes the times of many steps at once. */
     public void afterStep() {
+        queues.freeGroups();
         // All are counted before the first head moves, so that the limits do not depend on the order.
         for (int i = 1; i < written.size(); i++) {
             Queue queue = queues.writeAgain(written.get(i));

@@ -31,12 +31,12 @@ final class Cancellations {
         this.leased = List.copyOf(leased);
     }
 
-    Cancellations plus(StoredItem item) {
+    Cancellations plus(StoredItem item, long leaseNumber) {
         if (!item.leaseHolds()) {
             return new Cancellations(count + 1, leased);
         }
         List<Delivery> after = new ArrayList<>(leased.subList(leased.size() == MOST_LEASED ? 1 : 0, leased.size()));
-        after.add(new Delivery(item.number(), item.deliveries()));
+        after.add(new Delivery(leaseNumber, item.deliveries()));
         return new Cancellations(count + 1, after);
     }
 

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ObjLongConsumer;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -21,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Counts the items that come to one queue and leave it: its outcomes, its members of each batch, its dead letters by their origin, and
- * its unique keys. So a purge can account for items without reading them. A copy costs nothing.
+ * Counts the items that come to one queue and leave it: its outcomes, its members of each batch, its dead letters by their origin, its unique
+ * keys, and the groups that its dead letters hold. So a purge can account for items without reading them. A copy costs nothing.
  */
 public final class Ledger {
-    private static final long OBJECT_BYTES = 120;
+    private static final long OBJECT_BYTES = 128;
     private static final long BYTES_PER_COUNT = HeapSize.TREE_NODE + 2 * HeapSize.BOXED_LONG;
 
     /** In a snapshot, before the {@link Cancellations} of a queue that has any. The first count is never this low. */
@@ -35,6 +36,7 @@ public final class Ledger {
     private static final int CHECKPOINT_BYTES_PER_LEASE = 2 << 10;
 
     private final QueueContext context;
+    private final int queueId;
 
     /** Those of the cluster, unless the queue holds done items. */
     private final Totals totals;
@@ -52,7 +54,7 @@ public final class Ledger {
     /** In a queue of done items, the replicated time at which the last one came. */
     private long lastDoneNanos;
 
-    /** How many items have which {@link Ties}, without the flag {@link Ties#UNIQUE}. */
+    /** How many items have which {@link Ties}, without the flags {@link Ties#UNIQUE} and {@link Ties#SCHEDULED}. */
     private TreePMap<Long, Long> tied = TreePMap.empty();
 
     private TreePMap<Label, Long> byOrigin = TreePMap.empty();
@@ -60,9 +62,11 @@ public final class Ledger {
     private long countBytes;
     private UniqueKeys uniqueKeys = UniqueKeys.NONE;
     private Cancellations cancellations = Cancellations.NONE;
+    private ReturnedItems returned = ReturnedItems.NONE;
 
     Ledger(QueueContext context, int queueId, long popped) {
         this.context = context;
+        this.queueId = queueId;
         this.totals = queueId < 0 ? context.totalsOfDone : context.totals;
         this.popped = popped;
     }
@@ -82,6 +86,7 @@ public final class Ledger {
         countBytes = other.countBytes;
         uniqueKeys = other.uniqueKeys;
         cancellations = other.cancellations;
+        returned = other.returned;
     }
 
     // ---- arrivals
@@ -154,7 +159,12 @@ public final class Ledger {
         if (cause == Departure.ACKNOWLEDGED) {
             unacknowledged -= leasesFor(item.extras());
         } else if (cause == Departure.CANCELLED) {
-            cancellations = cancellations.plus(item);
+            cancellations = cancellations.plus(item, returned.leaseNumberAt(item.number()));
+        }
+        returned = returned.minus(item.number());
+        if (item.extras().has(Ties.DEAD_LETTER)) {
+            context.holding = context.holding.departed(
+                    queueId, Objects.requireNonNull(item.extras().id()));
         }
         releaseKey(item);
         untie(cause, item.extras().ties(), item.extras().countedOrigin(), 1);
@@ -163,6 +173,8 @@ public final class Ledger {
 
     /** Counts the items of a part by its {@code ColdTies}, without its chunk. */
     void depart(Departure cause, ColdPart part) {
+        returned = returned.minus(part);
+        context.holding = context.holding.departed(queueId, part);
         part.ties().forEach((ties, origin, count) -> untie(cause, ties, origin, count));
         depart(cause, part.size());
     }
@@ -185,6 +197,8 @@ public final class Ledger {
         withOrigin = 0;
         countBytes = 0;
         uniqueKeys = UniqueKeys.NONE;
+        returned = ReturnedItems.NONE;
+        context.holding = context.holding.departedAll(queueId);
         depart(cause, count);
     }
 
@@ -226,7 +240,7 @@ public final class Ledger {
     }
 
     private void tally(long ties, @Nullable Label origin, long count) {
-        long kind = ties & ~Ties.UNIQUE;
+        long kind = ties & ~(Ties.UNIQUE | Ties.SCHEDULED);
         if (kind != 0) {
             // Time can make a pending member a dead letter, which is counted in another queue.
             tied = plus(tied, kind, count, (kind & Ties.DEAD_LETTER) == 0 ? 2 * BYTES_PER_COUNT : BYTES_PER_COUNT);
@@ -292,7 +306,15 @@ public final class Ledger {
     }
 
     long heldBytes() {
-        return OBJECT_BYTES + countBytes + uniqueKeys.heldBytes() + cancellations.heldBytes();
+        return OBJECT_BYTES + countBytes + uniqueKeys.heldBytes() + cancellations.heldBytes() + returned.heldBytes();
+    }
+
+    ReturnedItems returned() {
+        return returned;
+    }
+
+    void setReturned(ReturnedItems items) {
+        returned = items;
     }
 
     // ---- snapshots

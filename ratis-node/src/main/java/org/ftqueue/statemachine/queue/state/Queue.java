@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue.state;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
@@ -14,6 +15,7 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
+import org.ftqueue.statemachine.queue.items.Hold;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.PushKeys;
@@ -169,10 +171,21 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         }
     }
 
-    /** Adds an item of another queue as a ready one with no deliveries. From level 3 on, its extras have its id. */
+    /** Adds an item of another queue as a ready one with no deliveries. From level 3 on, its extras have its id. It goes to the end,
+     * unless it has a {@link Hold} here. */
     public void arrive(StoredItem item, long stampNanos) {
         context.moveTargets.add(id);
         ledger.arrived(item.extras());
+        Hold hold = holdOf(item);
+        if (hold != null) {
+            ledger.setReturned(ledger.returned().plus(hold.place(), pushed));
+            addTracked(
+                    StoredItem.of(
+                            hold.place(), item.body().retained(), stampNanos, item.pushedAtMillis(), item.extras()),
+                    true);
+            endHold(hold);
+            return;
+        }
         if (!item.extras().expires() && kind().usesList()) {
             noteArrival(stampNanos);
         }
@@ -276,6 +289,25 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     // ---- groups and pace
+
+    /** Keeps the place of an item that has just become a dead letter, so that the rest of its group waits. */
+    public void hold(Label group, long place, ItemId item, int deadQueueId, long stampNanos) {
+        Hold hold = new Hold(id, groups().get(group).name(), place, item, deadQueueId, stampNanos);
+        tracked.addHold(hold);
+        context.holding = context.holding.plus(hold);
+    }
+
+    /** Frees the place of a dead letter, unless that has happened. */
+    void endHold(Hold hold) {
+        if (heldGroups().all().contains(hold)) {
+            tracked.removeHold(hold);
+            context.holding = context.holding.minus(hold);
+        }
+    }
+
+    private void endAllHolds() {
+        heldGroups().all().forEach(this::endHold);
+    }
 
     /** Moves the head of the list to its group: one item, or a part on disk without reading it. */
     public void setHeadAside() {
@@ -442,6 +474,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Removes all items, also those on disk, without looking at one. Returns how many they were. */
     public long removeAll(Departure cause) {
         long count = itemCount();
+        heldGroups().all().forEach(hold -> context.holding = context.holding.minus(hold));
         fresh = emptyList(context, pushed);
         tracked = tracked.cleared();
         sqs = sqs.isUsed() ? sqs.purged(pushed) : sqs;
@@ -506,7 +539,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
                 + sqs.heldBytes()
                 + fresh.heldBytes()
                 + tracked.heldBytes()
-                + tracked.reservedBytes(indexes())
+                + reservedBytes()
                 + keys.heldBytes();
     }
 
@@ -557,6 +590,9 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     public void setSettings(QueueSettings newSettings) {
         settings = newSettings.equals(QueueSettings.DEFAULT) ? QueueSettings.DEFAULT : newSettings;
+        if (settings.skipDead() || settings.fairness().fair()) {
+            endAllHolds();
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ public final class QueueContext {
     final Totals totalsOfDone = new Totals();
 
     BatchTable batches = BatchTable.EMPTY;
+    HoldingDeadLetters holding = HoldingDeadLetters.NONE;
     EndWatcher watcher = EndWatcher.NONE;
 
     /** Whether a queue has been fair since this process began. No part of the state. */

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.state;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -18,6 +19,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.items.Hold;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -57,6 +59,7 @@ public final class QueueTable {
             TreePMap<Label, Integer> ids,
             int lastId,
             BatchTable batches,
+            HoldingDeadLetters holding,
             long heldBytes,
             long movableBytes,
             int jobEvents) {}
@@ -355,6 +358,23 @@ public final class QueueTable {
         ids = ids.minus(queue.label());
     }
 
+    /** Lets the groups go on whose dead letters have left since the last call. */
+    void freeGroups() {
+        List<Collection<Hold>> left = context.holding.left();
+        if (left.isEmpty()) {
+            return;
+        }
+        context.holding = context.holding.withoutLeft();
+        for (Collection<Hold> holds : left) {
+            for (Hold hold : holds) {
+                Queue queue = writeById(hold.queueId());
+                if (queue != null) {
+                    queue.endHold(hold);
+                }
+            }
+        }
+    }
+
     /** Gives an age to items that came before ages were noted. */
     public void noteAges(long stampNanos) {
         for (Queue queue : queues.values()) {
@@ -400,6 +420,7 @@ public final class QueueTable {
                 ids,
                 lastId,
                 context.batches,
+                context.holding,
                 queues.heldBytes(),
                 queues.movableBytes(),
                 context.jobs.size());
@@ -416,6 +437,7 @@ public final class QueueTable {
         ids = savepoint.ids();
         lastId = savepoint.lastId();
         context.batches = savepoint.batches();
+        context.holding = savepoint.holding();
         context.totals.set(savedTotals);
         context.jobs.truncate(savepoint.jobEvents());
         for (int id : changed) {
@@ -433,6 +455,7 @@ public final class QueueTable {
         written.clear();
         ids = TreePMap.empty();
         context.totals.clear();
+        context.holding = HoldingDeadLetters.NONE;
     }
 
     /** Adds a queue that was read from a snapshot. */
@@ -467,7 +490,7 @@ public final class QueueTable {
     /** Returns the item of a valid lease, or null. */
     public @Nullable StoredItem held(Lease lease) {
         QueueView queue = read(lease.queueId());
-        StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
+        StoredItem item = queue == null ? null : queue.itemOf(lease);
         return item == null || !item.leaseHolds() || item.deliveries() != lease.delivery() ? null : item;
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
@@ -12,6 +13,8 @@ import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
+import org.ftqueue.statemachine.queue.items.HeldGroups;
+import org.ftqueue.statemachine.queue.items.Hold;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.PushKeysView;
@@ -20,6 +23,7 @@ import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +81,47 @@ public interface QueueView {
 
     default Groups groups() {
         return tracked().groups();
+    }
+
+    /** Returns the groups that wait for a dead letter. */
+    default HeldGroups heldGroups() {
+        return tracked().heldGroups();
+    }
+
+    /** Returns whether an item that fails for good here holds its group. */
+    default boolean holdsGroups() {
+        return ordersGroups()
+                && follows(LevelRule.DEAD_LETTER_HOLDS_GROUP)
+                && !settings().skipDead();
+    }
+
+    /** Returns the place that an item of another queue keeps here; null if it has none. */
+    default @Nullable Hold holdOf(StoredItem arriving) {
+        ItemExtras extras = arriving.extras();
+        return extras.group() == null || extras.id() == null || extras.isDead()
+                ? null
+                : heldGroups().of(extras.group(), extras.id());
+    }
+
+    /** Returns the lease of the last delivery of an item, which must have had one. */
+    default Lease leaseOf(StoredItem item) {
+        return new Lease(id(), arrivalOf(item), item.deliveries());
+    }
+
+    /** Returns the number that an item got when it last came. That is its place, unless it was a dead letter that has kept an earlier one. */
+    default long arrivalOf(StoredItem item) {
+        return ledger().returned().leaseNumberAt(item.number());
+    }
+
+    /** Returns the item that a lease of this queue names, also if the lease is no longer valid; null if the item has left since. */
+    default @Nullable StoredItem itemOf(Lease lease) {
+        long place = ledger().returned().placeOf(lease.item());
+        return place == StoredItem.NO_NUMBER ? null : tracked().get(place);
+    }
+
+    /** Returns the bytes of heap that time alone can add. */
+    default long reservedBytes() {
+        return tracked().reservedBytes(indexes()) + (holdsGroups() ? tracked().bytesOfFurtherHolds() : 0);
     }
 
     default QueueKind kind() {

@@ -150,7 +150,7 @@ public record ItemExtras(
                 failure == null ? null : failure.asDead(dead),
                 group,
                 dead ? firstReceivedMillis : 0,
-                Ties.toBatch(batchId()));
+                Ties.toBatch(batchId()) | (ties & Ties.SCHEDULED));
     }
 
     /** Returns those of the item so many places later in a run of equal items with consecutive ids. */

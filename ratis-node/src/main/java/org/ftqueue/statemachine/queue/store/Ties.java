@@ -1,7 +1,8 @@
 package org.ftqueue.statemachine.queue.store;
 
 /**
- * Reads and makes the number in an item's record that says where the item is counted: three flags, and above them the id of its batch.
+ * Reads and makes the number in an item's record that says where the item is counted: three flags, above them the id of its batch, and
+ * above that {@link #SCHEDULED}.
  * It is 0 for most items, and for all below level 4. Chunks and snapshots store it.
  */
 public final class Ties {
@@ -14,6 +15,9 @@ public final class Ties {
     /** It is only the body of the done item before it. */
     public static final long BODY_OF_DONE = 4;
 
+    /** A schedule has pushed it into a group, which its dead letter does not hold. From level 9 on. */
+    public static final long SCHEDULED = 1L << 62;
+
     private static final int FLAG_BITS = 3;
 
     private Ties() {}
@@ -25,6 +29,6 @@ public final class Ties {
 
     /** Returns the id of the batch; 0 if there is none. */
     public static long batchOf(long ties) {
-        return ties >>> FLAG_BITS;
+        return (ties & ~SCHEDULED) >>> FLAG_BITS;
     }
 }

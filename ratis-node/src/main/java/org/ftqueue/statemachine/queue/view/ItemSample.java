@@ -104,7 +104,7 @@ final class ItemSample {
             return;
         }
         CheckpointField field = StoredCheckpoints.of(item, listing.store());
-        Lease lease = new Lease(queue.id(), item.number(), item.deliveries());
+        Lease lease = queue.leaseOf(item);
         Optional<String> told = field.progress().flatMap(progress -> ResultWait.refusal(progress, lease));
         if (told.isEmpty()) {
             reports += field.checksum();

@@ -40,8 +40,8 @@ public final class LeaseHolders {
 
     /** Returns the holder of a lease of this queue; empty if the lease is not valid. */
     public static Optional<QueueLeases.Holder> of(QueueView queue, Lease lease) {
-        return Optional.ofNullable(queue.tracked().inHeap().get(lease.item()))
-                .filter(item -> item.leaseHolds() && item.deliveries() == lease.delivery())
+        return Optional.ofNullable(queue.itemOf(lease))
+                .filter(item -> !item.isOnDisk() && item.leaseHolds() && item.deliveries() == lease.delivery())
                 .map(LeaseHolders::holderOf);
     }
 

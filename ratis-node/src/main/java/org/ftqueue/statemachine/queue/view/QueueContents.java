@@ -72,9 +72,9 @@ public final class QueueContents {
         });
     }
 
-    /** A move or a retry resets the deliveries. Such a job has an id that does not follow from its number here. */
+    /** A move or a retry resets the deliveries. Such a job has its id in its record. */
     private boolean mayHaveRun(StoredItem item) {
-        return item.deliveries() > 0 || !queue.idOf(item).equals(queue.ids().of(queue.id(), item.number()));
+        return item.deliveries() > 0 || item.extras().id() != null;
     }
 
     private void forEach(ColdReader reader, Consumer<StoredItem> action) {
