@@ -33,6 +33,8 @@ public final class RejectionHints {
     private static final String SEARCHING =
             "' is still searching for an item that no earlier item of its group holds back";
     private static final String GROUPS = "' waits for an earlier item of its group, which is leased or delayed";
+    private static final String HELD_GROUPS =
+            "' waits for an earlier item of its group, which is leased, delayed or a dead letter; 'ftq queue show' names the dead letter";
     private static final String PAUSED_GROUP = "' is in a paused group; 'ftq group resume' ends a pause";
     private static final String STALLED =
             ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
@@ -60,6 +62,11 @@ public final class RejectionHints {
     private static final Pattern OPCODE = Pattern.compile("^opcode (\\d{1,3}) is no ");
 
     private RejectionHints() {}
+
+    /** Returns the hint for {@link Obstacle#GROUPS} in a queue of which a dead letter holds a group. */
+    public static String ofHeldGroups(Label label) {
+        return "each ready item of queue '" + label + HELD_GROUPS;
+    }
 
     /**
      * Returns the hint of a queue that delivers nothing.
@@ -200,7 +207,7 @@ public final class RejectionHints {
                 case RATE -> withoutValue.endsWith(RATE);
                 case MAX_LEASED -> withoutValue.endsWith(MAX_LEASED);
                 case SEARCHING -> hint.endsWith(SEARCHING);
-                case GROUPS -> hint.endsWith(GROUPS);
+                case GROUPS -> hint.endsWith(GROUPS) || hint.endsWith(HELD_GROUPS);
                 case PAUSED_GROUP -> hint.endsWith(PAUSED_GROUP);
                 case STALLED -> hint.endsWith(STALLED);
             };

@@ -2,6 +2,7 @@ package org.ftqueue.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.ItemFilter;
@@ -16,6 +17,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.statemachine.queue.FollowingModel;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingValues;
 
 /** Lists and empties queues while nothing else goes on, and checks progress and cost. */
 final class Drain {
@@ -81,8 +84,28 @@ final class Drain {
         ids.forEach(id -> operator.call(new QueueCommand.Query.Status(jobs.ref(), id)));
     }
 
-    /** Has one healthy consumer empty the queue. */
+    /** Has one healthy consumer empty the queue, after an operator has ended the wait of its held groups. */
     void consume(Conditions.Jobs jobs) {
+        for (ItemId id :
+                model.holdingDeadLetters(jobs.queue()).stream().limit(3).toList()) {
+            QueueCommand retry = new QueueCommand.RetryItems(jobs.ref(), List.of(id));
+            if (!operator.getsSpaceFor(retry)) {
+                world.violated(
+                        Check.CONSUMERS_WHEN_FULL,
+                        retry + " answers " + operator.lastOutcome() + "; " + cluster.foremost());
+            }
+            world.reached.add("a dead letter returns to its group");
+        }
+        operator.insist(skippingDead(jobs.ref(), true));
+        consumeFree(jobs);
+        operator.insist(skippingDead(jobs.ref(), false));
+    }
+
+    static QueueCommand skippingDead(QueueRef queue, boolean on) {
+        return SettingTable.change(queue, Optional.empty(), new SettingValues(Map.of("skipDead", on)));
+    }
+
+    private void consumeFree(Conditions.Jobs jobs) {
         long items = model.size(jobs.queue());
         long bytes = model.storedBytes(jobs.queue());
         long readBefore = cluster.readBytes();

@@ -82,6 +82,7 @@ class IdempotencyKeyTest {
         settleAll(JOBS, lease -> new GiveBack(lease, GiveBack.How.RELEASE, DELAY.toMillis(), "later"));
         restartAndList(JOBS, ItemFilter.ALL);
         script.pass(DELAY);
+        script.call(Drain.skippingDead(JOBS, true));
         settleAll(JOBS, QueueCommand.Reject::new);
         restartAndList(JOBS, ItemFilter.ALL.in(ItemState.DEAD));
         keys.keySet().stream()

@@ -245,6 +245,10 @@ public enum Mutant {
                     "statemachine/queue/items/Groups.java",
                     "return group != null && group.first() < number;",
                     "return false;")),
+    SKIPS_DEAD_LETTERS(
+            "a dead letter does not hold its group",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch("statemachine/queue/command/DeadLetters.java", "&& queue.holdsGroups()", "&& false")),
     RETRIES_OUT_OF_ORDER(
             "an item that is released joins the end of its group",
             List.of(FaultKind.KILL_FOLLOWER),

@@ -296,7 +296,7 @@ final class RollingUpgrade implements AutoCloseable {
         cluster.heal();
         List<Judgement> judgements = new ArrayList<>();
         WorkDrain.all(options, workRecorder);
-        WorkChecks.verdicts(workRecorder.history())
+        WorkChecks.verdictsOfUpgrade(workRecorder.history())
                 .forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
         judgements.addAll(Judgement.ofJobs(jobRecorder.history()));
         try (RecordingClient client = new RecordingClient(options, recorder)) {

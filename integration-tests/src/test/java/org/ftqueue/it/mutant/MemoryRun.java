@@ -40,6 +40,7 @@ public enum MemoryRun {
             Mutant.DELIVERS_IN_A_PAUSE,
             Mutant.REPEATS_IDS,
             Mutant.LEASES_TWO_OF_A_GROUP,
+            Mutant.SKIPS_DEAD_LETTERS,
             Mutant.RETRIES_OUT_OF_ORDER),
     JOBS(
             Mutant.FORGETS_FAILED_MEMBERS,

@@ -107,6 +107,7 @@ class DeparturesTest {
     }
 
     private static void settleAll(PagedQueue queue, Function<Lease, QueueCommand> settlement) {
+        queue.set(JOBS, "skipDead", true);
         for (int i = 0; i < ITEMS; i++) {
             queue.apply(settlement.apply(queue.take(1).get(0).lease()));
         }

@@ -413,6 +413,13 @@ public final class FollowingModel {
         return queue == null ? List.of() : queue.items;
     }
 
+    /** Returns the dead letters that hold groups of a queue. */
+    public List<ItemId> holdingDeadLetters(Label queue) {
+        return existing(QueueRef.of(queue)).places.stream()
+                .map(ModelQueue.Place::item)
+                .toList();
+    }
+
     /** Returns the number of leased items in all queues. */
     public long leasedItems() {
         return allItems().filter(item -> item.state == ItemState.LEASED).count();

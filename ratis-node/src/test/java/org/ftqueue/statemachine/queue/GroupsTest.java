@@ -40,7 +40,7 @@ class GroupsTest {
     private PagedQueue queue = new PagedQueue();
 
     @Test
-    void aRetryHoldsItsGroupBackAndADeadLetterFreesIt() {
+    void aRetryHoldsItsGroupBackAndAnAcknowledgementFreesIt() {
         queue.push("a", 0, 3);
         queue.push("b", 10, 1);
         List<LeasedItem> first = queue.take(10);
@@ -54,7 +54,7 @@ class GroupsTest {
         assertThat(number(again)).isZero();
 
         queue.wakeUps = 0;
-        queue.apply(new QueueCommand.Reject(again.lease()));
+        queue.apply(new QueueCommand.Acknowledge(again.lease()));
         assertThat(queue.wakeUps).isPositive();
         assertThat(queue.woken()).isEqualTo(1);
         assertThat(queue.take(10)).extracting(PagedQueue::number).containsExactly(1);

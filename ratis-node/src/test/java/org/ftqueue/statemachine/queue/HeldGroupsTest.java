@@ -33,8 +33,6 @@ import org.ftqueue.api.Timetable;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.wire.queue.QueueReplies;
-import org.ftqueue.wire.queue.SettingTable;
-import org.ftqueue.wire.queue.SettingValues;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -156,6 +154,7 @@ class HeldGroupsTest {
         queue.push("", 3, 1);
 
         assertThat(drain()).containsExactly(2, 3);
+        assertThat(queue.hint()).contains("or a dead letter");
         assertThat(queue.woken()).isZero();
     }
 
@@ -197,7 +196,7 @@ class HeldGroupsTest {
     @Test
     void aDeadLetterReturnsToAQueueThatItsGroupHasFilled() {
         failFirstOfThree();
-        set(queue, JOBS, "maxItems", 2L);
+        queue.set(JOBS, "maxItems", 2L);
 
         Way.RETRY.action.accept(queue);
 
@@ -222,7 +221,7 @@ class HeldGroupsTest {
             queue = new PagedQueue();
             failFirstOfThree();
 
-            set(queue, JOBS, setting, true);
+            queue.set(JOBS, setting, true);
 
             queue.runUntilQuiet();
             reject();
@@ -356,12 +355,8 @@ class HeldGroupsTest {
     }
 
     private static void makeFair(PagedQueue queue) {
-        set(queue, DEAD, "fair", true);
+        queue.set(DEAD, "fair", true);
         queue.runUntilQuiet();
-    }
-
-    private static void set(PagedQueue queue, QueueRef ref, String name, Object value) {
-        queue.apply(SettingTable.change(ref, Optional.empty(), new SettingValues(Map.of(name, value))));
     }
 
     private static void retainForAMinute(PagedQueue queue, String label) {
@@ -377,8 +372,9 @@ class HeldGroupsTest {
     }
 
     private static void pass(PagedQueue queue, int minutes) {
-        queue.machine.timePasses(queue.nowNanos);
-        queue.nowNanos += TimeUnit.MINUTES.toNanos(minutes);
-        queue.runUntilQuiet();
+        for (int second = 0; second < 60 * minutes; second += 2) {
+            queue.nowNanos += TimeUnit.SECONDS.toNanos(2);
+            queue.runUntilQuiet();
+        }
     }
 }

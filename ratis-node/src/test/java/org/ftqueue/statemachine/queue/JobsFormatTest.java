@@ -47,7 +47,7 @@ class JobsFormatTest extends JobScenario {
         Lease lease = take();
         toDisk();
 
-        queue.raiseLevel();
+        queue.setLevel(Level.EIGHTH);
         queue.apply(Configure.keepDone(JOBS, HOUR_MILLIS));
         queue.apply(new AcknowledgeWith(lease, Item.of("result")));
         open();

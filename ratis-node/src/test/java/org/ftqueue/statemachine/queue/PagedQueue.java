@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Envelope;
@@ -41,6 +42,8 @@ import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingValues;
 
 /** One queue of a machine, with a leader that spills and loads between the entries as {@code Pager} does. */
 final class PagedQueue implements QueueChanges {
@@ -84,6 +87,10 @@ final class PagedQueue implements QueueChanges {
 
     @Override
     public void queueDestroyed(int queueId) {}
+
+    void set(QueueRef queue, String setting, Object value) {
+        apply(SettingTable.change(queue, Optional.empty(), new SettingValues(Map.of(setting, value))));
+    }
 
     void raiseLevel() {
         setLevel(Level.NEWEST);

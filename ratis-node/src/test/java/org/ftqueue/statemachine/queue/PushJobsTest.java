@@ -36,7 +36,7 @@ class PushJobsTest extends JobScenario {
     PushJobsTest() {
         super(Level.SIXTH);
         queue.restart();
-        queue.raiseLevel();
+        queue.setLevel(Level.SEVENTH);
     }
 
     private static PushJobs jobs(String token, PushOptions... options) {

@@ -49,7 +49,7 @@ class SendOnceTest extends JobScenario {
     @Test
     void aStateOfLevelSixBecomesTheFixture() throws IOException {
         assertRejected(guarded(5, false, pushing("early", NONE)), Reason.MALFORMED, "opcode 54");
-        queue.raiseLevel();
+        queue.setLevel(Level.SEVENTH);
         queue.apply(new SendOnce(77, 0, false));
         queue.apply(new SendOnce(78, 0, false));
         LongStream.of(5, 7, 6, 5, 9).forEach(serial -> queue.apply(guarded(serial, false, pushing("" + serial, NONE))));

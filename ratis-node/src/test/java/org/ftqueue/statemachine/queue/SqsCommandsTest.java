@@ -383,7 +383,7 @@ class SqsCommandsTest {
             queue.machine.restore(in);
         }
         queue.nowNanos = 2_000_000_000;
-        queue.machine.setLevel(Level.FOURTH);
+        queue.setLevel(Level.FOURTH);
         send("", withLarge(Attributes.NONE, Item.of("v"), 0));
         queue.apply(
                 new SqsSetQueue(JOBS, "", false, Map.of(), redrive(JOBS, false).redrive(), Map.of(), List.of(), "arn"));

@@ -5,21 +5,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
+import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation.Purge;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Settlement;
 
 /**
  * Once a queue has delivered an item of a group, the earlier items of that group have left it: none is delivered or settled there any
- * more. Earlier is what has a lower number in the queue, and also what was pushed earlier. A dead letter that is retried counts as pushed
- * then. No group stays blocked until the queue is purged at the end.
+ * more. Earlier is what has a lower number in the queue, and also what was pushed earlier. A dead letter has not left: it keeps its
+ * place until it is deleted or consumed. No group stays blocked until the queue is purged at the end.
  */
 final class GroupOrderCheck {
     private final Leases leases;
     private final Records records;
 
-    /** When each item last joined its group in the queue of its push, if that is known. Lower is earlier. */
+    /** When each item joined its group in the queue of its push, if that is known. Lower is earlier. */
     private final Map<Integer, Long> arrivals = new HashMap<>();
 
     private final Map<Line, Delivered> last = new HashMap<>();
@@ -47,7 +49,7 @@ final class GroupOrderCheck {
             event.given().forEach(delivery -> check.given(event, delivery.value(), delivery.lease()));
             if (event.isApplied()) {
                 event.steps(Push.class).forEach(push -> push.values().forEach(check::arrive));
-                records.returned(event).forEach(check::arrive);
+                records.found(event).forEach(row -> check.found(event, row));
                 event.steps(Settlement.class).forEach(step -> check.settled(event, step.lease()));
                 event.steps(Purge.class).forEach(purge -> check.purged(event, purge.queue()));
             }
@@ -56,9 +58,26 @@ final class GroupOrderCheck {
     }
 
     private void arrive(int value) {
-        if (records.group(value).isPresent() && !records.isMaybeRetried(value)) {
-            arrivals.put(value, nextArrival++);
+        if (records.keepsPlace(value)) {
+            arrivals.putIfAbsent(value, nextArrival++);
         }
+    }
+
+    private void found(WorkEvent event, Result.Row row) {
+        if (row.state() == ItemState.DEAD && records.groupsAreHeld()) {
+            long arrival = arrivals.getOrDefault(row.value(), Long.MAX_VALUE);
+            records.group(row.value())
+                    .map(group -> new Line(records.home(row.value()), group))
+                    .filter(line ->
+                            lastKnown.containsKey(line) && lastKnown.get(line).arrival() > arrival)
+                    .ifPresent(line -> overtaken(
+                            line, event + " still found the dead letter " + row.value(), lastKnown.get(line)));
+        }
+    }
+
+    /** The lease of an item that has returned to its place has a later number. */
+    private boolean hasNumberOfPlace(Line line, int value) {
+        return line.queue() != records.home(value) || !records.mayReturnToGroup(value);
     }
 
     private Optional<Line> line(int value, Lease lease) {
@@ -69,7 +88,7 @@ final class GroupOrderCheck {
         line(value, lease).ifPresent(line -> {
             long arrival = line.queue() == records.home(value) ? arrivals.getOrDefault(value, -1L) : -1;
             Delivered now = new Delivered(event, value, lease.item(), arrival);
-            Delivered before = last.put(line, now);
+            Delivered before = hasNumberOfPlace(line, value) ? last.put(line, now) : null;
             Delivered knownBefore = arrival < 0 ? null : lastKnown.put(line, now);
             if (before != null && before.number() > now.number()) {
                 overtaken(line, event + " got item " + value, before);
@@ -83,7 +102,7 @@ final class GroupOrderCheck {
         int value = leases.valueOf(lease);
         line(value, lease).ifPresent(line -> {
             Delivered later = last.get(line);
-            if (later != null && later.number() > lease.item()) {
+            if (later != null && later.number() > lease.item() && hasNumberOfPlace(line, value)) {
                 overtaken(line, event + " still found item " + value, later);
             }
         });

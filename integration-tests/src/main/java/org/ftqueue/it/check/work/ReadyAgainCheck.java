@@ -112,14 +112,15 @@ final class ReadyAgainCheck {
     }
 
     /** Whether a take that got this would have got the item, had it been ready. */
-    private static boolean passedOver(Unready item, Take take, List<Result.Delivery> given) {
+    private boolean passedOver(Unready item, Take take, List<Result.Delivery> given) {
         int place = take.queues().indexOf(item.queue());
         if (place < 0 || given.isEmpty()) {
             return place >= 0;
         }
-        Lease last = given.get(given.size() - 1).lease();
+        Result.Delivery delivery = given.get(given.size() - 1);
+        Lease last = delivery.lease();
         return last.queueId() == item.queue()
-                ? last.item() > item.next().orElseThrow().item()
+                ? last.item() > item.next().orElseThrow().item() && !records.mayReturnToGroup(delivery.value())
                 : take.queues().indexOf(last.queueId()) > place;
     }
 

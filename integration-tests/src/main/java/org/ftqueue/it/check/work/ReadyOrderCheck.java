@@ -16,7 +16,7 @@ import org.ftqueue.it.check.work.WorkOperation.Take;
 /**
  * Ready items come in the order in which they were pushed, and from the first queue that has any. Looks only at items that
  * were ready for certain: pushed without a delay, released at once or retried, and given to somebody later. A dead letter
- * that is retried counts as pushed then. A take passes over paused and throttled queues. An item with a group is ready
+ * that is retried counts as pushed then, unless it has a group. A take passes over paused and throttled queues. An item with a group is ready
  * for certain only after a release, since it was the first of its group when it was delivered.
  */
 final class ReadyOrderCheck {
@@ -72,7 +72,7 @@ final class ReadyOrderCheck {
 
     private void retried(WorkEvent event, Result.Row row) {
         int home = records.home(row.value());
-        if (row.state() == ItemState.DEAD) {
+        if (row.state() == ItemState.DEAD && records.group(row.value()).isEmpty()) {
             arrive(home, row.value());
         }
         if (records.group(row.value()).isEmpty()
@@ -85,7 +85,7 @@ final class ReadyOrderCheck {
 
     /** An item has no known place if a retry with an unknown outcome may have given it another. */
     private void arrive(int queue, int value) {
-        if (!records.isMaybeRetried(value)) {
+        if (records.group(value).isPresent() ? records.keepsPlace(value) : !records.isMaybeRetried(value)) {
             places.put(value, new Place(queue, arrivals++));
         }
     }

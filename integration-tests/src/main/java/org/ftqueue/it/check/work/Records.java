@@ -23,11 +23,15 @@ final class Records {
     private final Map<Integer, String> groups = new HashMap<>();
     private final Set<Integer> maybeDeleted = new HashSet<>();
     private final Set<Integer> maybeRetried = new HashSet<>();
+    private final Set<Integer> returned = new HashSet<>();
+    private final boolean groupsAreHeld;
 
     /** An answer told that the item with this value has this id. */
     record Named(ItemId id, int value) {}
 
-    Records(WorkHistory history) {
+    /** @param groupsAreHeld whether every dead letter has held its group; false if the history began below level 9 */
+    Records(WorkHistory history, boolean groupsAreHeld) {
+        this.groupsAreHeld = groupsAreHeld;
         for (WorkEvent event : history.inOrderOfPosition()) {
             for (Named named : named(event)) {
                 valueOf.putIfAbsent(named.id(), named.value());
@@ -39,6 +43,7 @@ final class Records {
                 push.values().forEach(value -> homes.put(value, push.queue()));
                 push.group().ifPresent(group -> push.values().forEach(value -> groups.put(value, group)));
             }
+            returned.addAll(returned(event));
             if (event.isUnknown() && event.operation() instanceof ById byId) {
                 (byId instanceof Delete ? maybeDeleted : maybeRetried).addAll(valuesOf(byId));
             }
@@ -140,6 +145,21 @@ final class Records {
                 .filter(row -> row.state() == ItemState.DEAD)
                 .map(Result.Row::value)
                 .toList();
+    }
+
+    /** Returns whether the item may have returned to its place in a group, under a lease number that says nothing about that place. */
+    boolean mayReturnToGroup(int value) {
+        return groups.containsKey(value) && (returned.contains(value) || maybeRetried.contains(value));
+    }
+
+    /** Returns whether the item is certain to keep the place of its push for as long as it is in its queue or a dead letter. */
+    boolean keepsPlace(int value) {
+        return groups.containsKey(value) && (groupsAreHeld || !mayReturnToGroup(value));
+    }
+
+    /** Returns whether every dead letter with a group holds it. */
+    boolean groupsAreHeld() {
+        return groupsAreHeld;
     }
 
     /** Returns whether a delete with an unknown outcome named the item. */

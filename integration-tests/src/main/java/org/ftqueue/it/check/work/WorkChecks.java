@@ -18,6 +18,15 @@ public final class WorkChecks {
      * @param history must end with queues of which everything was taken, and which were purged then
      */
     public static Map<String, Verdict> verdicts(WorkHistory history) {
+        return verdicts(history, true);
+    }
+
+    /** As {@link #verdicts(WorkHistory)}, for a history in which only the later dead letters have held their groups. */
+    public static Map<String, Verdict> verdictsOfUpgrade(WorkHistory history) {
+        return verdicts(history, false);
+    }
+
+    private static Map<String, Verdict> verdicts(WorkHistory history, boolean groupsAreHeld) {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         List<String> order = OrderCheck.violations(history.inOrderOfPosition());
         verdicts.put("Work was done in one order, which clients could see", of(order));
@@ -27,7 +36,7 @@ public final class WorkChecks {
         }
         Leases leases = new Leases(history);
         Outages outages = new Outages(history);
-        Records records = new Records(history);
+        Records records = new Records(history, groupsAreHeld);
         Pauses pauses = new Pauses(history);
         Paces paces = new Paces(history);
         Verdict items = ItemsCheck.verdict(history, leases, records);

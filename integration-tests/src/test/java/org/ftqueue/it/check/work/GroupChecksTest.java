@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.it.check.work.WorkClaims.assertBroken;
 import static org.ftqueue.it.check.work.WorkClaims.assertHolds;
 
+import org.ftqueue.it.check.Verdict;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,7 +38,7 @@ class GroupChecksTest {
     // ---- groups
 
     @Test
-    void aBlockedGroupIsPassedOverAndARetriedDeadLetterJoinsItsEnd() {
+    void aBlockedGroupIsPassedOverAndARetriedDeadLetterRunsFirst() {
         String history = TAKEN + """
                 c1#2   40..42    push 1 7 group bob = 2            @3-0
                 c1#3   44..46    push 1 8 = 3                      @4-0
@@ -47,15 +48,35 @@ class GroupChecksTest {
                 c3#3  200..210   take 1 9 1000 = [1-0-2:5]         @8-0
                 c3#4  220..230   reject 1-0-2 = 0                  @9-0
                 c4#1  240..250   retry 1 1-0 = found dead          @10-0
-                c3#5  260..270   take 1 9 1000 = [1-1-1:6]         @11-0
-                c3#6  280..290   ack 1-1-1 = 0                     @12-0
-                c3#7  300..310   take 1 9 0 = [1-4-1:5]            @13-0
+                c3#5  260..270   take 1 9 1000 = [1-4-1:5]         @11-0
+                c3#6  280..290   ack 1-4-1 = 0                     @12-0
+                c3#7  300..310   take 1 9 0 = [1-1-1:6]            @13-0
                 c4#2  320..330   pace 1 5/m 3 = 0                  @14-0
                 """ + END;
         assertHolds(history);
         assertThat(WorkChecks.verdicts(WorkHistoryText.read(history)))
                 .containsKeys(AT_ONCE, IN_ORDER, RATE, MAX_LEASED);
         assertThat(WorkHistoryText.write(WorkHistoryText.read(history))).isEqualTo(history.replaceAll(" +", " "));
+    }
+
+    @Test
+    void anItemOvertakesADeadLetter() {
+        String overtaken = TAKEN + """
+                c2#2   40..50    reject 1-0-1 = 0                  @3-0
+                c3#1   60..70    take 1 9 0 = [1-1-1:6]            @4-0
+                """;
+        String retried = overtaken + """
+                c4#1   80..90    retry 1 1-0 = found dead          @5-0
+                c3#2  200..210   take 1 9 0 = [1-2-1:5]            @6-0
+                """ + END;
+
+        assertBroken(IN_ORDER, "still found the dead letter 5", retried);
+        assertBroken(
+                IN_ORDER,
+                "still found the dead letter 5",
+                overtaken + "c4#1 80..90 delete 1 1-0 = found dead @5-0\n" + END);
+        assertThat(WorkChecks.verdictsOfUpgrade(WorkHistoryText.read(retried)))
+                .containsEntry(IN_ORDER, new Verdict.Passed());
     }
 
     @Test

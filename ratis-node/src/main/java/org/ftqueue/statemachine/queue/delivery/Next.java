@@ -72,7 +72,10 @@ public enum Next {
             case SEARCH_STOPPED ->
                 "the heap or the disk has no space for more than " + queue.mostHeldBack()
                         + " items behind blocked groups; until these go on, " + SEARCHING.hint(queue);
-            case HELD_BACK -> RejectionHints.of(Obstacle.GROUPS, label, "");
+            case HELD_BACK ->
+                queue.heldGroups().size() > 0
+                        ? RejectionHints.ofHeldGroups(label)
+                        : RejectionHints.of(Obstacle.GROUPS, label, "");
             case EMPTY -> "queue '" + label + "' is empty";
         };
     }

@@ -24,6 +24,10 @@ record HoldingDeadLetters(TreePMap<Integer, TreePMap<ItemId, Hold>> byQueue, Con
         return holds == null ? TreePMap.empty() : holds;
     }
 
+    boolean has(int deadQueueId, ItemId id) {
+        return in(deadQueueId).containsKey(id);
+    }
+
     HoldingDeadLetters plus(Hold hold) {
         return with(hold.deadQueueId(), in(hold.deadQueueId()).plus(hold.id(), hold));
     }

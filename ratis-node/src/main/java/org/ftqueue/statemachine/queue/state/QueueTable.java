@@ -358,6 +358,11 @@ public final class QueueTable {
         ids = ids.minus(queue.label());
     }
 
+    /** Returns whether an item is a dead letter in this queue, and holds its group in another. Needs no chunk. */
+    public boolean holdsGroup(QueueView deadLetters, ItemId id) {
+        return context.holding.has(deadLetters.id(), id);
+    }
+
     /** Lets the groups go on whose dead letters have left since the last call. */
     void freeGroups() {
         List<Collection<Hold>> left = context.holding.left();

@@ -209,6 +209,19 @@ public final class Claims {
         claims.add(new Claim(Purpose.FINISHING, queue.id(), bytes, bytes, 0, 0, null, advance));
     }
 
+    /** A held group may be what fills the cluster, so the retry of a few dead letters that hold groups works when a move no longer does. */
+    private void claimMove(QueueView queue) {
+        QueueView dead = deadLettersOf(queue);
+        if (dead != null
+                && steps.get(0) instanceof QueueCommand.RetryItems retry
+                && retry.ids().size() <= FEW_IDS
+                && retry.ids().stream().allMatch(id -> queues.holdsGroup(dead, id))) {
+            claimFinishing(queue, (long) retry.ids().size() * RECORD_BYTES);
+        } else {
+            charge(Purpose.REWRITE, queue, 0);
+        }
+    }
+
     private void claimGaps(QueueView queue) {
         if (steps.get(0) instanceof Cancel cancel && cancel.ids().size() <= FEW_IDS) {
             claimFinishing(queue, (long) cancel.ids().size() * RECORD_BYTES);
@@ -275,7 +288,7 @@ public final class Claims {
         switch (growth.kind()) {
             case CLEARS, SAVES -> {}
             case ADDS -> claimAddition(growth);
-            case MOVES -> existing(growth).forEach(queue -> charge(Purpose.REWRITE, queue, 0));
+            case MOVES -> existing(growth).forEach(this::claimMove);
             case DELETES ->
                 existing(growth).stream()
                         .filter(queue -> !growth.ids().stream()
