@@ -2,7 +2,7 @@
 #   docker compose up --detach
 #   docker compose exec n1 ftq queue create jobs
 #   docker compose exec n1 ftq queue push jobs hello
-# If the data matters, do this once the cluster runs. Lost volumes then stop it, instead of becoming an empty cluster:
+# If the data matters, do this once the cluster runs. The loss of all volumes then stops it, instead of beginning an empty cluster:
 #   echo FTQ_START_OPTIONS=--join >> .env; docker compose up --detach
 # From this machine, with the binary ports 7201 to 7203 (gRPC: 7401 to 7403; SQS: 7601 to 7603):
 #   (umask 077; docker compose run --rm -T certificates 'cat certs/operator.pem' > operator.pem)

@@ -65,9 +65,11 @@ class IdentityIT {
         Ended refused = ftq("start", lost, "--bootstrap");
         assertThat(refused.code()).isEqualTo(7);
         assertThat(refused.err())
-                .isEqualTo("ftq: " + lost + " belongs to cluster it already, and " + cluster.dataOf(lost)
+                .startsWith("ftq: " + lost + " belongs to cluster it already, and " + cluster.dataOf(lost)
                         + " is empty: its disk was lost or is not mounted; if it is lost, start " + lost
-                        + " with --join, then 'ftq cluster replace " + lost + " " + cluster.address(lost) + "'\n");
+                        + " with --join, then 'ftq cluster replace " + lost + " " + cluster.address(lost) + "'; ")
+                .contains("'ftq recover'")
+                .hasLineCount(1);
 
         cluster.startAnew(lost);
         new Operator(cluster).replace(lost, lost);

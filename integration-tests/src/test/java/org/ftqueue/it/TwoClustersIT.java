@@ -2,6 +2,8 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,12 +18,13 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ClusterSpec;
+import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two nodes lost their disks and began a cluster again, under the name that the third one knows. */
+/** Two nodes lost their disks while that of the third was not mounted, and all began a cluster again under the same name. */
 class TwoClustersIT {
     private static final int NOT_ITS_CLUSTER = 7;
 
@@ -41,8 +44,13 @@ class TwoClustersIT {
                 cluster.nodes().stream().filter(id -> !id.equals(third)).toList();
         await().until(() -> cluster.log(third).contains("node " + third + " belongs to cluster "));
         cluster.killAll();
-        others.forEach(cluster::beginAnew);
-        others.forEach(cluster::awaitCaughtUp);
+        Path unmounted = Files.move(cluster.dataOf(third), cluster.directory().resolve("unmounted"));
+        Files.createDirectory(cluster.dataOf(third));
+        cluster.nodes().forEach(cluster::beginAnew);
+        cluster.nodes().forEach(cluster::awaitCaughtUp);
+        cluster.kill(third);
+        FileTree.delete(cluster.dataOf(third));
+        Files.move(unmounted, cluster.dataOf(third));
         FtqClient client = scenario.opening(FtqClient.connect(
                 ClientOptions.of(others.stream().map(cluster::address).toList())));
         QueueRef kept = QueueRef.of(done(client.create(Label.of("kept"))));

@@ -1,5 +1,6 @@
 package org.ftqueue.node;
 
+import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
@@ -26,6 +27,11 @@ final class ClusterFounder {
     /** Before the engine starts. */
     void asked(StartupMembershipCheck others) {
         startupCheck = others;
+    }
+
+    /** Returns the line that says for whom this node waits before the founding; empty if it does not. */
+    Optional<String> waitsFor() {
+        return Optional.ofNullable(startupCheck).flatMap(StartupMembershipCheck::waitsFor);
     }
 
     /** Does nothing unless this node leads a cluster without an id. */

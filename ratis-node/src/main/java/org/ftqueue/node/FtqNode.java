@@ -282,7 +282,7 @@ public final class FtqNode implements AutoCloseable {
         this.queues = new QueueWatch(view, replica, patience, clock, timer, background, bugs);
         this.schedules = new ScheduleRunner(engine, replica::schedules, clock, events::warning);
         HttpServer http = new HttpServer(
-                () -> Health.of(view.state(), patience),
+                () -> Health.of(view.state(), patience).waitingFor(founder.waitsFor()),
                 metrics::text,
                 () -> queues.console(view.state()),
                 queues::history,

@@ -40,6 +40,7 @@ final class StartupMembershipCheck {
     private final Consumer<String> waiting;
     private final PeerDiscovery.Answers early;
     private volatile PeerDiscovery.Answers latest;
+    private volatile Optional<String> waitsFor = Optional.empty();
     private String told = "";
 
     /**
@@ -112,28 +113,61 @@ final class StartupMembershipCheck {
     }
 
     /**
-     * Returns when this node may begin a cluster together with the others, or come late into one that they have begun.
+     * Returns when this node may begin a cluster together with all configured nodes, or come late into one that they have begun.
      *
      * @throws NodeStartException if it must not
      */
     void awaitFounders() {
-        int nodes = config.nodes().size();
-        int majority = nodes / 2 + 1;
-        await(
-                answers -> mayBegin(answers, majority),
-                answers -> founded(answers).isEmpty()
-                        ? "cluster " + config.name() + " starts when " + majority + " of its " + nodes
-                                + " nodes are running"
-                        : "cluster " + config.name() + " has started, and " + self.id() + " can join when " + majority
-                                + " other nodes confirm that it never took part");
+        await(this::mayBegin, this::foundingCondition);
     }
 
-    /** While nobody has begun, this node counts too; afterwards only those who would remember it. */
-    private boolean mayBegin(PeerDiscovery.Answers answers, int majority) {
+    /** Returns the line that says for whom this node waits with its empty directory; empty if it does not. Any thread. */
+    Optional<String> waitsFor() {
+        return waitsFor;
+    }
+
+    /**
+     * A silent node may have the only disk that is left of an earlier cluster, so a founding needs every node. Once it has happened,
+     * a majority of the other nodes would remember this one.
+     */
+    private boolean mayBegin(PeerDiscovery.Answers answers) {
         refuseOlder(answers, id -> true);
         answers.known().forEach(this::requireStrangerThere);
         int founded = founded(answers).size();
-        return founded == 0 ? answers.known().size() + 1 >= majority : founded >= majority;
+        return founded == 0
+                ? answers.known().size() + 1 == config.nodes().size()
+                        && newcomers(answers).isEmpty()
+                : founded >= majority();
+    }
+
+    private int majority() {
+        return config.nodes().size() / 2 + 1;
+    }
+
+    private String foundingCondition(PeerDiscovery.Answers answers) {
+        List<NodeInfo> founded = founded(answers);
+        if (!founded.isEmpty()) {
+            return "cluster " + config.name() + " has started, and " + self.id() + " can join when " + majority()
+                    + " other nodes confirm that it never took part; "
+                    + recovery(founded.get(0).node());
+        }
+        String condition = "cluster " + config.name() + " starts when all "
+                + config.nodes().size() + " of its nodes are running with empty data directories";
+        return newcomers(answers).stream()
+                .map(id -> "; " + id + " has a directory from --join, and waits to be added to an earlier cluster")
+                .collect(Collectors.joining("", condition, ""));
+    }
+
+    private static String recovery(NodeId survivor) {
+        return survivor + " has the cluster's data: if no majority of the disks is left, stop the nodes and run 'ftq"
+                + " recover' on the remaining directories";
+    }
+
+    private static List<NodeId> newcomers(PeerDiscovery.Answers answers) {
+        return answers.known().values().stream()
+                .filter(StartupMembershipCheck::waits)
+                .map(NodeInfo::node)
+                .toList();
     }
 
     private void requireStrangerThere(NodeId other, NodeInfo who) {
@@ -149,7 +183,7 @@ final class StartupMembershipCheck {
                     + config.dataOf(self.id()) + " is empty: its disk was lost or is not mounted; if it is lost, start "
                     + self.id() + " with --join, then 'ftq cluster replace " + self.id() + " "
                     + ShellWord.of(self.binaryAddress())
-                    + "'");
+                    + "'; " + recovery(other));
         }
         if (known.isEmpty() && founded) {
             throw new NodeStartException("cluster " + config.name() + " exists already, without " + self.id()
@@ -256,14 +290,18 @@ final class StartupMembershipCheck {
             latest = answers;
             try {
                 if (enough.test(answers)) {
+                    waitsFor = Optional.empty();
                     return answers;
                 }
             } catch (NodeStartException refusal) {
                 sleep(FAREWELL_MILLIS);
                 throw refusal;
             }
+            String line =
+                    self.id() + " waits for " + String.join(" and ", silent(answers)) + ": " + hope.apply(answers);
+            waitsFor = Optional.of(line);
             if (clock.monotonicNanos() - startedNanos > TimeUnit.MILLISECONDS.toNanos(TOLD_AFTER_MILLIS)) {
-                tell(self.id() + " waits for " + String.join(" and ", silent(answers)) + ": " + hope.apply(answers));
+                tell(line);
             }
             sleep(AGAIN_MILLIS);
         }

@@ -64,6 +64,18 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
                         .toList());
     }
 
+    /** Returns this with a first check of readiness that fails with this line, if there is one. */
+    public Health waitingFor(Optional<String> founders) {
+        return founders.isEmpty()
+                ? this
+                : new Health(
+                        live,
+                        Stream.concat(Stream.of(new Check("cluster", founders)), ready.stream())
+                                .toList(),
+                        room,
+                        backlog);
+    }
+
     private static Check chunks(ChunkFigures chunks) {
         return Check.of(
                 "chunks",

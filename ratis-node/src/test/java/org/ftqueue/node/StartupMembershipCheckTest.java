@@ -7,29 +7,41 @@ import static org.ftqueue.node.ThreeNodes.N1;
 import static org.ftqueue.node.ThreeNodes.N2;
 import static org.ftqueue.node.ThreeNodes.N3;
 
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClusterAdmin;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.offline.Recovery;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,21 +74,88 @@ class StartupMembershipCheckTest {
         return refused.getMessage();
     }
 
-    @Test
-    void twoOfThreeBeginAndTheThirdMayComeLateButNotTwice() throws Exception {
-        try (ThreeNodes cluster = new ThreeNodes(data, 1000)) {
-            LinkedBlockingQueue<String> lines = new LinkedBlockingQueue<>();
-            CompletableFuture<Void> alone =
-                    CompletableFuture.runAsync(() -> cluster.start(N1, StartMode.BOOTSTRAP, lines::add));
-            String line = lines.poll(Waits.SECONDS, TimeUnit.SECONDS);
-            assertThat(line)
-                    .startsWith("n1 waits for n2 (cannot connect to " + binary(cluster, N2) + ") and n3 (")
-                    .endsWith("): cluster test starts when 2 of its 3 nodes are running");
-            assertThat(alone).isNotDone();
-            assertThat(cluster.status(N1).state()).isEqualTo("starting");
+    private static CompletableFuture<FtqNode> bootstrap(ThreeNodes cluster, NodeId node, Consumer<String> lines) {
+        return CompletableFuture.supplyAsync(
+                () -> cluster.start(node, StartMode.BOOTSTRAP, lines), task -> new Thread(task).start());
+    }
 
-            cluster.start(N2);
-            alone.join();
+    /** Leaves what a founder has written when it dies just before it starts Raft. */
+    private static void claimDirectory(ThreeNodes cluster, NodeId node) throws IOException {
+        ClusterConfig config = cluster.config();
+        NodeIdentity.founder(config.name(), node, config.nodes()).write(Files.createDirectories(config.dataOf(node)));
+    }
+
+    private static String readyz(ThreeNodes cluster, NodeId node) throws IOException, InterruptedException {
+        int port = cluster.config().node(node).orElseThrow().httpPort().orElseThrow();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/readyz"))
+                .build();
+        HttpResponse<String> answer = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        return answer.statusCode() + " " + answer.body();
+    }
+
+    @Test
+    void twoEmptyNodesWaitForTheThirdWhichKeepsItsJobs() throws Exception {
+        try (ThreeNodes cluster = new ThreeNodes(data, 1000).startAll()) {
+            FtqClient client = cluster.client();
+            client.push(QueueRef.of(client.create(Label.of("jobs")).get()), List.of(Item.of("kept")))
+                    .get();
+            patiently().until(() -> cluster.status(N3).items() == 1);
+            patiently().until(() -> membership(cluster, N3).awaited().isEmpty());
+            cluster.stopAll();
+            FileTree.delete(cluster.config().dataOf(N1));
+            FileTree.delete(cluster.config().dataOf(N2));
+
+            List<String> lines = new CopyOnWriteArrayList<>();
+            List<CompletableFuture<FtqNode>> empty =
+                    List.of(bootstrap(cluster, N1, lines::add), bootstrap(cluster, N2, line -> {}));
+            String line = "n1 waits for n3 (cannot connect to " + binary(cluster, N3)
+                    + "): cluster test starts when all 3 of its nodes are running with empty data directories";
+            patiently().until(() -> lines.contains(line) || empty.get(0).isDone());
+            assertThat(empty).noneMatch(CompletableFuture::isDone);
+            patiently()
+                    .untilAsserted(() ->
+                            assertThat(readyz(cluster, N1)).startsWith("503").contains(line));
+
+            cluster.start(N3);
+            for (CompletableFuture<FtqNode> start : empty) {
+                assertThatThrownBy(start::join).hasMessageContainingAll("n3 has the cluster's data", "'ftq recover'");
+            }
+            assertThat(NodeIdentity.find(cluster.config().dataOf(N1), "test", N1))
+                    .isEmpty();
+            assertThat(cluster.status(N3).state()).isNotEqualTo("closed");
+            cluster.stop(N3);
+            try (Recovery recovery = Recovery.of(List.of(cluster.config().dataOf(N3)))) {
+                recovery.apply(UUID.randomUUID());
+            }
+            cluster.start(N3);
+            patiently().until(() -> cluster.status(N3).items() == 1);
+        }
+    }
+
+    @Test
+    void aFoundingGoesOnWhenItsFirstNodeReturns() throws Exception {
+        try (ThreeNodes cluster = new ThreeNodes(data, 1000)) {
+            claimDirectory(cluster, N1);
+            List<String> lines = new CopyOnWriteArrayList<>();
+            List<CompletableFuture<FtqNode>> others =
+                    List.of(bootstrap(cluster, N2, lines::add), bootstrap(cluster, N3, line -> {}));
+            patiently().until(() -> lines.stream().anyMatch(line -> line.matches("n2 waits for n1 \\([^)]*\\): .*")));
+
+            cluster.start(N1);
+
+            others.forEach(CompletableFuture::join);
+            for (NodeId node : List.of(N1, N2, N3)) {
+                patiently().until(() -> readyz(cluster, node).startsWith("200"));
+            }
+        }
+    }
+
+    @Test
+    void aFounderMayComeLateButNotTwice() throws Exception {
+        try (ThreeNodes cluster = new ThreeNodes(data, 1000)) {
+            claimDirectory(cluster, N1);
+            claimDirectory(cluster, N2);
+            cluster.startAll(List.of(N1, N2));
             patiently().until(() -> membership(cluster, N1).awaited().equals(Set.of(N3)));
             cluster.start(N3);
             patiently().until(() -> membership(cluster, N1).awaited().isEmpty());
@@ -85,7 +164,7 @@ class StartupMembershipCheckTest {
             cluster.stop(N3);
             FileTree.delete(cluster.config().dataOf(N3));
             assertThat(refusal(cluster, N3, StartMode.BOOTSTRAP))
-                    .isEqualTo("n3 belongs to cluster test already, and " + data.resolve("n3")
+                    .startsWith("n3 belongs to cluster test already, and " + data.resolve("n3")
                             + " is empty: its disk was lost or is not mounted; if it is lost, start n3 with --join, then"
                             + " 'ftq cluster replace n3 " + binary(cluster, N3) + "'");
 
@@ -117,12 +196,12 @@ class StartupMembershipCheckTest {
     @Test
     void whoWasRemovedEndsAndDoesNotComeBack() throws Exception {
         try (ThreeNodes cluster = new ThreeNodes(data, 1000)) {
-            CompletableFuture<FtqNode> first = CompletableFuture.supplyAsync(() -> cluster.start(N1));
-            cluster.start(N2);
+            claimDirectory(cluster, N1);
+            claimDirectory(cluster, N2);
+            cluster.startAll(List.of(N1, N2));
             patiently().until(() -> cluster.status(N1).leader().isPresent());
             // Comes late and follows, which is the harder case: Raft does not tell it that it was removed.
             FtqNode leaving = cluster.start(N3);
-            first.join();
             patiently().until(() -> cluster.status(N3).state().equals("running"));
             ClusterAdmin admin = new ClusterAdmin(cluster.addresses(), Duration.ofSeconds(30));
             Membership now = admin.members();

@@ -251,7 +251,10 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                     if (view.leader().filter(leader -> serves(leader, late)).isEmpty()) {
                         return Optional.empty();
                     }
-                    directory.markFounded();
+                    // A node that is still empty needs --bootstrap again if this start is interrupted.
+                    if (ids().stream().noneMatch(directory::isNew)) {
+                        directory.markFounded();
+                    }
                     // Nodes store the id a moment later, and all following commands must name the cluster alike.
                     boolean named = !founding || StoredClusterId.of(config).isPresent();
                     return late || named && allServe(view, started) && arePastHalts(started)

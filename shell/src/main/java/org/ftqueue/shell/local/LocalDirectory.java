@@ -74,8 +74,8 @@ public record LocalDirectory(Path root) {
     }
 
     /**
-     * A cluster that once had a leader is never founded again, even if a node has lost its directory. Until then, a
-     * start that was interrupted may be repeated.
+     * A cluster that once had a leader, and a directory for each node, is never founded again, even if a node has lost its
+     * directory. Until then, a start that was interrupted may be repeated.
      */
     boolean founded() {
         return Files.exists(foundedMarker());

@@ -31,8 +31,8 @@ public final class NodeCommands extends CommandGroup {
                 "Run a node in the foreground.",
                 "Its log goes to standard output; SIGTERM or Ctrl-C stops it.",
                 "A node with an empty data directory contacts the other nodes first. With --bootstrap, it forms a",
-                "new cluster with them. With --join, it waits to be added to their cluster, as a new node or to",
-                "replace a node that lost its disk.",
+                "new cluster once all nodes of the file run and are empty too. With --join, it waits to be added to",
+                "their cluster, as a new node or to replace a node that lost its disk.",
                 "--set overrides FTQ_… variables, which override the file; 'ftq config show' shows the result."
             },
             footer = {
