@@ -7,7 +7,8 @@ from unittest import mock
 
 from ftqueue import Obstacle, Reason, RejectedError
 from ftqueue._connection import _dispatcher, _engine
-from ftqueue._wire._codec import APPLIED, EMPTY, NO_POSITION, THROTTLED
+from ftqueue._wire._codec import APPLIED, EMPTY, NO_POSITION, REJECTED, THROTTLED
+from tests.unit.fake import rejection
 
 
 class WaitTest(unittest.TestCase):
@@ -36,6 +37,37 @@ class WaitTest(unittest.TestCase):
 
     def test_it_waits_until_the_node_advises_an_attempt(self):
         self.assertEqual(self.checks_between_attempts([EMPTY] * 19 + [b"\x00"]), 20)
+
+    def test_a_refused_wait_is_tried_again_only_after_its_check(self):
+        events = []
+
+        async def main():
+            loop = asyncio.get_running_loop()
+            dispatcher = _dispatcher.Dispatcher(mock.Mock(addresses=[]), loop)
+
+            def send(frame):
+                correlation = int.from_bytes(frame[9:17], "big")
+                if frame[8] == 0x05:
+                    events.append("refused")
+                    loop.call_soon(dispatcher.answered, correlation, REJECTED, NO_POSITION, rejection(Reason.BUSY)[2])
+                elif frame[8] == 0x13:
+                    events.append("check")
+                    dispatcher.answered(correlation, APPLIED, NO_POSITION, b"\x00")
+
+            async def attempt():
+                events.append("attempt")
+                if events.count("attempt") < 3:
+                    raise RejectedError(Reason.QUEUE_EMPTY, "queue 'a' is empty", 1)
+                return ["item"]
+
+            dispatcher._route = mock.Mock(send=send)
+            loop.set_exception_handler(lambda _, context: events.append(context))
+            wait = _engine.ItemWait(mock.Mock(loop=loop, dispatcher=dispatcher), ["a"])
+            self.assertEqual(await wait.retry(attempt, math.inf), ["item"])
+
+        with mock.patch.object(_engine, "_CHECK_SECONDS", 0.001):
+            asyncio.run(main())
+        self.assertEqual(events, ["attempt", "refused", "check"] * 2 + ["attempt"])
 
     def test_it_tries_again_if_a_check_has_no_answer(self):
         self.assertEqual(self.checks_between_attempts([EMPTY] * 3), 4)

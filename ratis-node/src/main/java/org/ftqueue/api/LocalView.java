@@ -46,9 +46,15 @@ public interface LocalView {
      * @param afterIndex the waiter has seen the queue empty at this index; earlier states are not asked
      * @param ticket     decides the order among the waiters of this node, see {@link #nextTicket()}
      * @param wake       called on the thread that applies entries or on the calling one; must not block
-     * @throws RejectedException if the caller may not know that
+     * @param callBytes  the heap of a call that exists only for this wait; it counts towards the node's limit until the wait is cancelled
+     * @throws RejectedException if the caller may not know that, or the node has too many waits
      */
-    Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake);
+    Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake, int callBytes);
+
+    /** The same for a wait that shares its connection with other requests. */
+    default Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake) {
+        return awaitItem(queue, afterIndex, ticket, wake, 0);
+    }
 
     /**
      * Calls {@code wake} once, after the next entry in which the item may have left its queue, or the batch has ended. Earlier ends are not

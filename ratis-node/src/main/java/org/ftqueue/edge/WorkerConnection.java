@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Machine;
@@ -40,8 +40,8 @@ public final class WorkerConnection {
     /** The newest last. */
     private final Map<Source, Take> takes = new LinkedHashMap<>();
 
-    /** By correlation. The listener limits their number. */
-    private final Map<Long, QueueRef> waits = new HashMap<>();
+    /** By correlation. They count towards the node's limit on waits; a tree, since a hash table would not shrink again. */
+    private final Map<Long, QueueRef> waits = new TreeMap<>();
 
     private long heardNanos;
     private boolean listed;

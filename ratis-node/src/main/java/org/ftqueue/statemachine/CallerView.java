@@ -46,9 +46,9 @@ record CallerView(Replica replica, Identity caller) implements LocalView {
     }
 
     @Override
-    public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake) {
+    public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake, int callBytes) {
         requireCaughtUp();
-        return replica.awaitItem(queue, afterIndex, ticket, wake, caller);
+        return replica.awaitItem(queue, afterIndex, ticket, wake, callBytes, caller);
     }
 
     @Override

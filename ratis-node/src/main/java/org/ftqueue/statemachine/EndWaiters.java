@@ -29,26 +29,15 @@ import org.jspecify.annotations.Nullable;
  * and none while no item is awaited. Guarded by the lock of {@link Replica}.
  */
 final class EndWaiters implements EndWatcher {
-    /** Most waits of one node, without the reserve. */
-    static final int MAX_WAITS = 32_768;
-
-    /** So many further waits are for queues that have few. A wait for a batch counts for the queue of its follow-up. */
-    private static final int RESERVED_WAITS = 4_096;
-
-    /** A queue has few waits while the rest of the reserve is more than so many times their number. */
-    private static final int REST_FOR_FEW_WAITS = 4;
-
-    private static final int NO_QUEUE = 0;
-
     private final QueueStateMachine queues;
     private final StateMachineHost host;
     private final ItemWaiters lag;
+    private final WaitBudget budget;
     private final Object lock;
     private final Set<Waiting> all = new LinkedHashSet<>();
     private final Index<ItemId> byItem = new Index<>();
     private final Index<Integer> byQueue = new Index<>();
     private final Index<String> byBatch = new Index<>();
-    private final Map<Integer, Integer> countByOwner = new LinkedHashMap<>();
 
     /** To be woken when the entry has been applied. */
     private final ArrayDeque<Waiting> due = new ArrayDeque<>();
@@ -79,26 +68,24 @@ final class EndWaiters implements EndWatcher {
         /** As it was at the registration. A node that lags may not have had the queue yet. */
         private final int queueId;
 
-        /** The queue that it counts for. */
-        private final int ownerId;
+        private final WaitBudget.Charge charge;
 
         /** The least that was seen: the replicated time of an idle cluster is old. */
         private long lagNanos = lag.lagNanos(host.stampNanos());
 
-        Waiting(Query query, Runnable wake, Identity caller) {
+        Waiting(Query query, Runnable wake, Identity caller, WaitBudget.Charge charge) {
             this.query = query;
             this.wake = wake;
             this.caller = caller;
             this.queueId = queueOf(query);
-            this.ownerId = query instanceof Query.ShowBatch batch
-                    ? queues.idOfFollowUps(batch.name()).orElse(NO_QUEUE)
-                    : queueId;
+            this.charge = charge;
         }
 
         @Override
         public void cancel() {
             synchronized (lock) {
                 remove(this);
+                charge.release();
             }
         }
 
@@ -115,10 +102,11 @@ final class EndWaiters implements EndWatcher {
     }
 
     /** Creates the table. {@code lag} tells whether this node has fallen behind. */
-    EndWaiters(QueueStateMachine queues, StateMachineHost host, ItemWaiters lag, Object lock) {
+    EndWaiters(QueueStateMachine queues, StateMachineHost host, ItemWaiters lag, WaitBudget budget, Object lock) {
         this.queues = queues;
         this.host = host;
         this.lag = lag;
+        this.budget = budget;
         this.lock = lock;
     }
 
@@ -128,16 +116,13 @@ final class EndWaiters implements EndWatcher {
         if (refusal(query, caller) instanceof Outcome.Rejected refusal) {
             throw new RejectedException(refusal.reason(), refusal.hint());
         }
-        Waiting waiting = new Waiting(query, wake, caller);
-        int own = countByOwner.getOrDefault(waiting.ownerId, 0);
-        if (all.size() >= MAX_WAITS && own * REST_FOR_FEW_WAITS >= MAX_WAITS + RESERVED_WAITS - all.size()) {
-            throw new RejectedException(
-                    Reason.BUSY,
-                    all.size() + " requests wait for items or batches to end at this node, " + own
-                            + " of them for this queue, which is the limit; try again later");
-        }
+        // A wait for a batch counts for the queue of its follow-up.
+        int ownerId = query instanceof Query.ShowBatch batch
+                ? queues.idOfFollowUps(batch.name()).orElse(WaitBudget.NO_QUEUE)
+                : queueOf(query);
+        // The request, the decoded query and the key of its index each have the name.
+        Waiting waiting = new Waiting(query, wake, caller, budget.charge(ownerId, 4 * encoded.length));
         all.add(waiting);
-        countByOwner.put(waiting.ownerId, own + 1);
         if (query instanceof Query.Status status) {
             byItem.add(status.id(), waiting);
             byQueue.add(waiting.queueId, waiting);
@@ -170,14 +155,12 @@ final class EndWaiters implements EndWatcher {
 
     private int queueOf(Query query) {
         return query instanceof Query.Status status
-                ? queues.idOf(status.queue()).orElse(NO_QUEUE)
-                : NO_QUEUE;
+                ? queues.idOf(status.queue()).orElse(WaitBudget.NO_QUEUE)
+                : WaitBudget.NO_QUEUE;
     }
 
     private void remove(Waiting waiting) {
-        if (all.remove(waiting)) {
-            countByOwner.computeIfPresent(waiting.ownerId, (owner, count) -> count == 1 ? null : count - 1);
-        }
+        all.remove(waiting);
         if (waiting.query instanceof Query.Status status) {
             byItem.remove(status.id(), waiting);
             byQueue.remove(waiting.queueId, waiting);

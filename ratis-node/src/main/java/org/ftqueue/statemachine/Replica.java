@@ -20,6 +20,7 @@ import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HeldTake;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
@@ -77,6 +78,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     private final StateMachineHost host;
     private final ItemWaiters waiters;
     private final EndWaiters ends;
+    private final WaitBudget waitBudget = new WaitBudget();
     private final LoginWatchers watchers;
     private final AtomicLong tickets = new AtomicLong();
     private final Map<Long, Digest> digests = new LinkedHashMap<>();
@@ -159,7 +161,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         });
         this.waiters = new ItemWaiters(queues, nanos);
         this.host = new StateMachineHost(queues, chat, this::rememberDigest);
-        this.ends = new EndWaiters(queues, host, waiters, this);
+        this.ends = new EndWaiters(queues, host, waiters, waitBudget, this);
         queues.watchEnds(ends);
         this.watchers = new LoginWatchers(chat, host);
         this.backlog = new LockedBacklog(host.backlog(), this);
@@ -468,6 +470,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         return queues.restored();
     }
 
+    /** Returns the access keys, for a replica that no engine drives. */
+    public synchronized List<KeyInfo> restoredKeys() {
+        return host.access().keys(host.stampNanos());
+    }
+
     /** Executes a command of access control without a log entry, for a replica that no engine drives. */
     public synchronized Outcome changeRestoredAccess(Identity caller, byte[] command) {
         return host.access().apply(Position.NONE, host.stampNanos(), Optional.of(caller), command);
@@ -551,17 +558,21 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
-    public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake) {
-        return awaitItem(queue, afterIndex, ticket, wake, Identity.UNKNOWN);
+    public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake, int callBytes) {
+        return awaitItem(queue, afterIndex, ticket, wake, callBytes, Identity.UNKNOWN);
     }
 
-    synchronized Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake, Identity caller) {
+    synchronized Waiter awaitItem(
+            QueueRef queue, long afterIndex, long ticket, Runnable wake, int callBytes, Identity caller) {
         Position now = new Position(host.deliveredIndex(), 0);
         Outcome keyless = keyRefusal(caller);
         if ((keyless == null ? queues.waitRefusal(now, queue, host.access().permissions(Optional.of(caller))) : keyless)
                 instanceof Outcome.Rejected refusal) {
             throw new RejectedException(refusal.reason(), refusal.hint());
         }
+        int labelBytes = queue instanceof QueueRef.ByLabel named ? named.label().utf8().length : 0;
+        WaitBudget.Charge charge =
+                waitBudget.charge(queues.idOf(queue).orElse(WaitBudget.NO_QUEUE), labelBytes + callBytes);
         ItemWaiters.Waiting waiting = waiters.add(queue, afterIndex, ticket, wake, host.deliveredIndex());
         long lagNanos = waiters.lagNanos(host.stampNanos());
         boolean onlyReads = !queues.mayTake(queue, host.access().permissions(Optional.of(caller)));
@@ -570,6 +581,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             public void cancel() {
                 synchronized (Replica.this) {
                     waiters.remove(waiting);
+                    charge.release();
                 }
             }
 
@@ -598,6 +610,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
                 }
             }
         };
+    }
+
+    /** Sets the heap that all waits may take, so that a test reaches that limit. A node never calls it. */
+    public synchronized void limitWaits(long bytes) {
+        waitBudget.limit(bytes);
     }
 
     @Override

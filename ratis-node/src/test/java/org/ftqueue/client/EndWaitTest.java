@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -318,15 +319,17 @@ class EndWaitTest extends WorkerFixture {
         for (byte[] query : List.of(new byte[0], new byte[] {0x4b}, QueueOps.encode(new Query.Size(QUEUE)))) {
             assertThatThrownBy(() -> register(query)).hasFieldOrPropertyWithValue("reason", Reason.MALFORMED);
         }
+        cluster.replica().limitWaits(100_000);
         LocalView.Waiter first = register(STATUS);
-        IntStream.range(1, 32_768).forEach(i -> register(STATUS));
-        assertThatThrownBy(() -> register(STATUS)).hasFieldOrPropertyWithValue("reason", Reason.BUSY);
+        List<LocalView.Waiter> further = new ArrayList<>();
+        assertThatThrownBy(() -> IntStream.range(0, 1_000).forEach(i -> further.add(register(STATUS))))
+                .hasFieldOrPropertyWithValue("reason", Reason.BUSY);
         order(new QueueCommand.Create(Label.of("quiet")));
         register(QueueOps.encode(new Query.Status(QueueRef.of(Label.of("quiet")), FIRST)))
                 .cancel();
         first.cancel();
         register(STATUS);
         acknowledge();
-        assertThat(wakes).hasValue(32_768);
+        assertThat(wakes).hasValue(further.size() + 1);
     }
 }

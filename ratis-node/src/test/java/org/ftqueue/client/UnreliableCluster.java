@@ -29,6 +29,7 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.ordering.OrderedEntry;
@@ -204,6 +205,17 @@ final class UnreliableCluster implements EventThread {
         schedule(1_000, this::announceItems);
     }
 
+    /** Answers checks as a node does for a wait that it has refused. */
+    private static final class RefusedWait implements LocalView.Waiter {
+        @Override
+        public void cancel() {}
+
+        @Override
+        public WaitState check() {
+            return WaitState.RETRY;
+        }
+    }
+
     /** As {@link #announceItems}; the nodes also hold takes. Such a take is ordered right after its push, and is not counted as submitted. */
     void holdTakes() {
         holding = true;
@@ -374,10 +386,16 @@ final class UnreliableCluster implements EventThread {
         public void send(ClientFrame frame) {
             if (frame instanceof ClientFrame.Await await) {
                 Runnable wake = () -> tell(() -> listener.itemReady(await.correlation(), 0));
-                waiters.put(
-                        await.correlation(),
-                        replica.forCaller(caller.orElse(Identity.UNKNOWN))
-                                .awaitItem(await.queue(), await.afterIndex(), replica.nextTicket(), wake));
+                try {
+                    waiters.put(
+                            await.correlation(),
+                            replica.forCaller(caller.orElse(Identity.UNKNOWN))
+                                    .awaitItem(await.queue(), await.afterIndex(), replica.nextTicket(), wake));
+                } catch (RejectedException refusal) {
+                    waiters.put(await.correlation(), new RefusedWait());
+                    Outcome refused = Outcome.rejected(refusal.reason(), refusal.getMessage());
+                    tell(() -> listener.answered(await.correlation(), refused));
+                }
             } else if (frame instanceof ClientFrame.AwaitEnd await) {
                 Runnable wake = () -> tell(() -> listener.itemReady(await.correlation(), 0));
                 LocalView.Waiter waiter;

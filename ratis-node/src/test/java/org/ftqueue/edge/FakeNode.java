@@ -97,7 +97,7 @@ public class FakeNode extends FakeEngine implements NodeDirectory, LocalView {
     }
 
     @Override
-    public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake) {
+    public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake, int callBytes) {
         Waiting each = new Waiting(afterIndex, ticket, wake, new AtomicBoolean());
         waiting.add(each);
         return new Waiter() {

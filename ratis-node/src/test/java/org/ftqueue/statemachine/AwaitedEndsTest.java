@@ -80,8 +80,10 @@ class AwaitedEndsTest {
     void theWaitsOfOneQueueLeaveAReserveForTheOthers() {
         ItemId id = id(0);
         Query status = new Query.Status(JOBS, id);
+        int waits = 70;
+        rig.replica.limitWaits(80L * (WaitBudget.WAIT_BYTES + 4L * QueueOps.encode(status).length));
         LocalView.Waiter first = await("jobs", status);
-        for (int i = 1; i < EndWaiters.MAX_WAITS; i++) {
+        for (int i = 1; i < waits; i++) {
             await("jobs", status);
         }
 
@@ -93,6 +95,6 @@ class AwaitedEndsTest {
         await("jobs", status);
 
         rig.apply(new QueueCommand.Pop(JOBS, 1, false));
-        assertThat(woken).hasSize(EndWaiters.MAX_WAITS).containsOnly("jobs");
+        assertThat(woken).hasSize(waits).containsOnly("jobs");
     }
 }

@@ -21,6 +21,9 @@ import org.ftqueue.grpc.v1.AwaitItemResponse;
 final class ItemWaits {
     private static final long CHECK_MILLIS = 1_000;
 
+    /** The heap of one call: its HTTP/2 stream, its timer, and its entry in the list of workers. */
+    private static final int CALL_BYTES = 4 << 10;
+
     private final LocalView local;
     private final WorkerRoster workers;
     private final OpenRequests requests;
@@ -59,7 +62,7 @@ final class ItemWaits {
         };
         LocalView.Waiter waiter;
         try {
-            waiter = view.awaitItem(queue, afterIndex, ticket, wake);
+            waiter = view.awaitItem(queue, afterIndex, ticket, wake, CALL_BYTES);
         } catch (RejectedException refusal) {
             requests.refusedIfDenied(origin, "wait", Outcome.rejected(refusal.reason(), refusal.getMessage()));
             // A key may end while its call begins: that is told as it is at any other time.

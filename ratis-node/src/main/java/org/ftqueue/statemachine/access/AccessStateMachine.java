@@ -13,6 +13,7 @@ import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -338,6 +339,11 @@ public final class AccessStateMachine {
     }
 
     // ---- queries
+
+    /** Returns all access keys by id, also expired ones. */
+    public List<KeyInfo> keys(long stampNanos) {
+        return keys.list(stampNanos);
+    }
 
     /** All rules for an admin, for others their own; keys and revocations for an admin only. */
     public Outcome read(Position at, long stampNanos, Optional<Identity> caller, byte[] bytes) {
