@@ -65,8 +65,24 @@ public record SpaceOwner(Optional<Label> queue, List<Part> parts, List<GroupShar
         }
     }
 
-    /** The owners that hold most heap and most disk, and the largest among the queues. */
-    public record Largest(SpaceOwner ofHeap, SpaceOwner ofDisk, LargestQueues queues) {}
+    /** The queues that each hold less than a hundredth of the state's heap, or of its disk, with their bytes together. */
+    public record SmallQueues(int count, long bytes) {
+        public static final SmallQueues NONE = new SmallQueues(0, 0);
+
+        /** Returns the words that name them, and the remedy. */
+        public String describe(boolean heap) {
+            return count + " small queues hold " + size(bytes, heap)
+                    + " together; consume their items, destroy unused queues, or use one fair queue";
+        }
+    }
+
+    /** The owners that hold most heap and most disk, the small queues by heap and by disk, and the largest among the queues. */
+    public record Largest(
+            SpaceOwner ofHeap,
+            SpaceOwner ofDisk,
+            SmallQueues smallInHeap,
+            SmallQueues smallOnDisk,
+            LargestQueues queues) {}
 
     /** Returns the owner of a part that serves no single queue. */
     public static SpaceOwner shared(Kind kind, long bytes) {
@@ -88,9 +104,7 @@ public record SpaceOwner(Optional<Label> queue, List<Part> parts, List<GroupShar
         for (Part part : parts) {
             most = part.bytes(heap) > most.bytes(heap) ? part : most;
         }
-        long bytes = bytes(heap);
-        String size =
-                (bytes < 1 << 20 ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB") + (heap ? " of heap" : " of disk");
+        String size = size(bytes(heap), heap);
         String holder = queue.isPresent()
                 ? "queue '" + queue.get() + "' holds most, " + size + ", mainly in " + most.kind().words
                 : most.kind().words + " hold most, " + size;
@@ -100,5 +114,9 @@ public record SpaceOwner(Optional<Label> queue, List<Part> parts, List<GroupShar
                 : Optional.empty();
         return holder + "; " + most.kind().remedy
                 + largest.map(GroupShare::describe).orElse("");
+    }
+
+    private static String size(long bytes, boolean heap) {
+        return (bytes < 1 << 20 ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB") + (heap ? " of heap" : " of disk");
     }
 }

@@ -108,6 +108,33 @@ class SpaceOwnersTest {
         return count;
     }
 
+    private static String refusalOfManyQueues(Client client) {
+        int count = 0;
+        while (client.getsSpaceFor(new QueueCommand.Create(Label.of("q" + count)))
+                && client.getsSpaceFor(
+                        new QueueCommand.Push(QueueRef.of(Label.of("q" + count)), List.of(new byte[2_000])))) {
+            count++;
+        }
+        return ((Outcome.Rejected) client.lastOutcome()).hint();
+    }
+
+    @Test
+    void manySmallQueuesAreNamedTogether() {
+        assertThat(refusalOfManyQueues(clientOfSmallHeap()))
+                .containsPattern("; \\d{3,} small queues hold \\d+ [KM]iB of heap together; ")
+                .doesNotContain(" most, ");
+    }
+
+    @Test
+    void aLargeQueueBesideThemIsNamedToo() {
+        Client client = clientOfSmallHeap();
+        for (int n = 0; n < 10; n++) {
+            client.insist(open("b" + n, REPORTS, 4_000));
+        }
+
+        assertThat(refusalOfManyQueues(client)).contains(" small queues hold ", ", queue 'reports' holds most, ");
+    }
+
     @ParameterizedTest
     @EnumSource
     void theHolderIsRefusedAndNamedAndItsRemedyWorks(Filler filler) {

@@ -110,7 +110,12 @@ class AdmissionControlTest {
             SpaceOwner secret = new SpaceOwner(
                     Optional.of(Label.of("secret")), List.of(SpaceOwner.Part.inHeap(SpaceOwner.Kind.ITEMS, 1)));
             SpaceOwner owner = sessionsHoldMost ? SpaceOwner.shared(SpaceOwner.Kind.SESSIONS, 300 * MEBIBYTE) : secret;
-            return () -> new SpaceOwner.Largest(owner, owner, new LargestQueues(List.of(), List.of()));
+            return () -> new SpaceOwner.Largest(
+                    owner,
+                    owner,
+                    SpaceOwner.SmallQueues.NONE,
+                    SpaceOwner.SmallQueues.NONE,
+                    new LargestQueues(List.of(), List.of()));
         }
 
         @Override

@@ -24,6 +24,9 @@ public final class Refusals {
     /** Ranking the queues takes at most this part of the time. */
     private static final int SHARE = 50;
 
+    /** An owner with less than this part of what the small queues hold is not named beside them. */
+    private static final int NEGLIGIBLE_SHARE = 10;
+
     private final StateMemory state;
     private final Clock clock;
     private SpaceOwner.@Nullable Largest largest;
@@ -58,14 +61,23 @@ public final class Refusals {
         return of(request, reserve.resource(), reserve.description() + "; " + consequence);
     }
 
-    /** Refuses a request for this cause, and names the owner that holds most of a resource if the caller may know it. */
+    /**
+     * Refuses a request for this cause. It names the small queues if together they hold more of the resource than any owner. It names the
+     * largest owner unless that is small beside them, or the caller may not know it.
+     */
     EntryAdmission.Refuse of(Envelope request, Reserve.Resource resource, String cause) {
         boolean heap = resource == Reserve.Resource.HEAP;
-        SpaceOwner owner = heap ? largest().ofHeap() : largest().ofDisk();
-        boolean named =
-                owner.queue().map(queue -> state.mayKnow(request, queue)).orElse(true);
-        return new EntryAdmission.Refuse(
-                Outcome.rejected(Reason.NO_SPACE, named ? cause + "; " + owner.describe(heap) : cause));
+        SpaceOwner.Largest ranking = largest();
+        SpaceOwner owner = heap ? ranking.ofHeap() : ranking.ofDisk();
+        SpaceOwner.SmallQueues small = heap ? ranking.smallInHeap() : ranking.smallOnDisk();
+        boolean many = small.bytes() > owner.bytes(heap);
+        boolean named = NEGLIGIBLE_SHARE * owner.bytes(heap) >= small.bytes()
+                && owner.queue().map(queue -> state.mayKnow(request, queue)).orElse(true);
+        String hint = many ? cause + "; " + small.describe(heap) : cause;
+        if (named) {
+            hint += (many ? "; of the single owners, " : "; ") + owner.describe(heap);
+        }
+        return new EntryAdmission.Refuse(Outcome.rejected(Reason.NO_SPACE, hint));
     }
 
     /** Returns the owners that hold most, as they were about a second ago. */

@@ -2,8 +2,10 @@ package org.ftqueue.statemachine.queue.view;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.QueueSpace;
@@ -13,11 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** Finds the owners that hold most of the heap, or of the disk. */
 public final class SpaceRanking {
     private static final int MOST_QUEUES = 5;
+    private static final int SMALL_SHARE = 100;
 
     private final boolean heap;
     private final Comparator<QueueSpace> order;
     private final PriorityQueue<QueueSpace> queues;
+    private final LongStream.Builder bytesOfQueues = LongStream.builder();
     private @Nullable SpaceOwner largest;
+    private long wholeBytes;
 
     private SpaceRanking(boolean heap) {
         this.heap = heap;
@@ -37,15 +42,30 @@ public final class SpaceRanking {
         return new SpaceOwner.Largest(
                 Objects.requireNonNull(byHeap.largest),
                 Objects.requireNonNull(byDisk.largest),
+                byHeap.smallQueues(),
+                byDisk.smallQueues(),
                 new LargestQueues(byHeap.largestQueues(), byDisk.largestQueues()));
     }
 
     private void offer(SpaceOwner owner) {
-        largest = largest == null || owner.bytes(heap) > largest.bytes(heap) ? owner : largest;
+        long bytes = owner.bytes(heap);
+        largest = largest == null || bytes > largest.bytes(heap) ? owner : largest;
+        wholeBytes += bytes;
+        if (owner.queue().isPresent()) {
+            bytesOfQueues.add(bytes);
+        }
         owner.queue().ifPresent(label -> queues.add(new QueueSpace(label, owner.bytes(true), owner.bytes(false))));
         if (queues.size() > MOST_QUEUES) {
             queues.remove();
         }
+    }
+
+    private SpaceOwner.SmallQueues smallQueues() {
+        LongSummaryStatistics small = bytesOfQueues
+                .build()
+                .filter(bytes -> SMALL_SHARE * bytes < wholeBytes)
+                .summaryStatistics();
+        return new SpaceOwner.SmallQueues((int) small.getCount(), small.getSum());
     }
 
     private List<QueueSpace> largestQueues() {
