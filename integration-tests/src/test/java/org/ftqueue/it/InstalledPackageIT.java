@@ -16,14 +16,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Debian package does what the page about installing says, by the very commands that stand there. */
 @NeedsRoot
 class InstalledPackageIT {
-    /** Removing left the data, and purging leaves nothing. */
+    /** Removing left the data, and purging leaves it too, with the certificates. */
     private static final String AFTERWARDS = """
             test -d /var/lib/ftqueue/n1
             test -f /etc/ftqueue/cluster.yaml
             test ! -e /usr/share/ftqueue
+            mkdir -p /etc/ftqueue/certs
+            echo key > /etc/ftqueue/certs/authority.pem
             apt purge ftqueue
-            test ! -e /var/lib/ftqueue
-            test ! -e /etc/ftqueue
+            test -f /var/lib/ftqueue/n1/node.json
+            test -f /etc/ftqueue/certs/authority.pem
+            test ! -e /etc/ftqueue/jvm.options
+            rm -r /var/lib/ftqueue /etc/ftqueue
             """;
 
     /** A node that is stopped is told of, and when it is back no more. */
@@ -78,6 +82,7 @@ class InstalledPackageIT {
                 .containsSubsequence("1", "hello", "world");
         assertThat(output)
                 .anyMatch(line -> line.startsWith("ftqueue: no node runs yet."))
+                .anyMatch(line -> line.startsWith("ftqueue: /var/lib/ftqueue stays"))
                 .anyMatch(line ->
                         line.startsWith("ftqueue: nodes keep running the version that they were started with: n1 "));
     }
