@@ -105,12 +105,15 @@ final class TestCommand extends NestingCommand {
 
     private ExitCode runAll(List<Path> scripts, Invocation shell) throws IOException {
         List<TestRun> runs = new ArrayList<>();
+        Optional<JunitReport> report = Optional.ofNullable(junit).map(JunitReport::new);
         for (Path script : scripts) {
             for (int repetition = 1; repetition <= repeat; repetition++) {
                 int shown = repeat == 1 ? 0 : repetition;
                 // If CI kills the job, the report must not look green.
                 runs.add(TestRun.unfinished(script, shown));
-                writeReport(runs);
+                if (report.isPresent()) {
+                    report.get().update(runs);
+                }
                 TestRun run = run(script, shown, shell);
                 boolean interrupted = Thread.interrupted() || run.code() == ExitCode.INTERRUPTED.code();
                 runs.set(runs.size() - 1, run);
@@ -170,7 +173,9 @@ final class TestCommand extends NestingCommand {
     }
 
     private ExitCode summarise(List<TestRun> runs, Invocation shell) throws IOException {
-        writeReport(runs);
+        if (junit != null) {
+            new JunitReport(junit).finish(runs);
+        }
         long passed = runs.stream().filter(TestRun::passed).count();
         long failed = runs.size() - passed;
         if (shell.output().format().isData()) {
@@ -184,11 +189,5 @@ final class TestCommand extends NestingCommand {
             print(passed + " passed, " + failed + " failed", shell);
         }
         return failed == 0 ? ExitCode.APPLIED : ExitCode.REJECTED;
-    }
-
-    private void writeReport(List<TestRun> runs) throws IOException {
-        if (junit != null) {
-            JunitReport.write(junit, runs);
-        }
     }
 }

@@ -47,14 +47,12 @@ import org.ftqueue.wire.queue.SqsOps;
  * The queues, schedules and grants of a cluster, as far as the caller may see them. Several strict reads make it, so it is no snapshot.
  *
  * @param queues    those that the scope allows
- * @param queueCount also of those outside the scope
  * @param schedules also those outside the scope, since names are unique in the cluster
  * @param nodes     reads the names of the nodes, whose certificates have all rights; blocks
  * @param operations for the reads that only some plans need; the methods that use it block
  */
 record ClusterDefinitions(
         Map<Label, QueueDetails> queues,
-        int queueCount,
         SortedMap<String, ScheduleInfo> schedules,
         AccessRules access,
         Supplier<List<String>> nodes,
@@ -71,10 +69,10 @@ record ClusterDefinitions(
         }
         Operations operations = new Operations(shell);
         SortedMap<Label, QueueDetails> queues = new TreeMap<>();
-        List<QueueDetails> all = QueueDescriptions.allQueues(operations);
-        all.stream()
-                .filter(queue -> scope.allows(queue.summary().label()))
-                .forEach(queue -> queues.put(queue.summary().label(), queue));
+        for (String pattern : scope.isGiven() ? scope.patterns() : List.of("*")) {
+            QueueDescriptions.matching(operations, pattern)
+                    .forEach(queue -> queues.put(queue.summary().label(), queue));
+        }
         SortedMap<String, ScheduleInfo> schedules = new TreeMap<>();
         operations
                 .readWaiting(FtqClient::schedules)
@@ -83,7 +81,6 @@ record ClusterDefinitions(
                 operations.read(new AccessCommand.Query.Show()).applied().reply());
         return new ClusterDefinitions(
                 queues,
-                all.size(),
                 schedules,
                 access,
                 () -> shell.view().members().stream()
@@ -125,6 +122,11 @@ record ClusterDefinitions(
                 throw Failures.of(answer.request(), answer.outcome());
             }
         });
+    }
+
+    /** Counts the queues, also those outside the scope. */
+    int queueCount() {
+        return QueueDescriptions.allQueues(operations).size();
     }
 
     long maxQueues() {

@@ -69,7 +69,10 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
     }
 
     private void checkCount(int added) {
-        long most = added == 0 ? Long.MAX_VALUE : cluster.maxQueues();
+        if (added == 0) {
+            return;
+        }
+        long most = cluster.maxQueues();
         int count = cluster.queueCount() + added;
         if (count > most) {
             plan.refusals()

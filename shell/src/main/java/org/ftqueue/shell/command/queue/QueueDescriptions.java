@@ -35,11 +35,16 @@ public final class QueueDescriptions {
 
     /** Reads every queue that the caller may list. */
     public static List<QueueDetails> allQueues(Operations operations) {
+        return matching(operations, "*");
+    }
+
+    /** Reads those of them whose labels match this glob. */
+    public static List<QueueDetails> matching(Operations operations, String glob) {
         List<QueueDetails> all = new ArrayList<>();
         QueueDetails.Page page = null;
         while (page == null || page.more()) {
             var query =
-                    new Query.DescribeAll(new Query.ListQueues("*", page == null ? 0 : page.lastId(), Query.MAX_PAGE));
+                    new Query.DescribeAll(new Query.ListQueues(glob, page == null ? 0 : page.lastId(), Query.MAX_PAGE));
             page = ManagementOps.DESCRIBE_ALL.decodeReply(
                     operations.readNow(query).applied().reply());
             all.addAll(page.queues());

@@ -49,7 +49,17 @@ record Exchange(Kind kind, String text, Optional<RouteAnswer> answer, Optional<D
                     Kind.OTHER,
                     ErrorPages.status(status) + " with more than 4 MiB; answer 'continue' with a part of the pushes");
         }
-        Optional<RouteAnswer> answer = RouteAnswer.parse(body).filter(parsed -> success || parsed.isFailure());
+        Optional<RouteAnswer> answer = Optional.empty();
+        try {
+            answer = RouteAnswer.parse(body).filter(parsed -> success || parsed.isFailure());
+        } catch (RouteJson.ExcessException excess) {
+            // The body of an error does not change what its status means.
+            if (success) {
+                return unanswered(
+                        Kind.OTHER,
+                        ErrorPages.status(status) + " with " + excess.getMessage() + "; send such data as a string");
+            }
+        }
         Optional<Duration> retryAfter = headers.apply("Retry-After").flatMap(Exchange::retryAfter);
         boolean slow = took.compareTo(LONGEST_REFUSAL) > 0;
         if (answer.isPresent()) {

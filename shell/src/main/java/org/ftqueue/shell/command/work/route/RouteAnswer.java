@@ -57,9 +57,17 @@ record RouteAnswer(Outcome outcome, Map<String, RouteJson.Value> members) {
         }
     }
 
-    /** Returns empty unless the body is a JSON object with a known outcome. */
+    /**
+     * Returns empty unless the body is a JSON object with a known outcome.
+     *
+     * @throws RouteJson.ExcessException if it, its checkpoints or its progress exceed a limit
+     */
     static Optional<RouteAnswer> parse(byte[] body) {
         Map<String, RouteJson.Value> members = named(RouteJson.members(body));
+        for (String name : List.of("checkpoints", "progress")) {
+            // Fails here, and not after the answer's pushes have been noted.
+            text(members, name).ifPresent(RouteJson::members);
+        }
         RouteJson.Value given = members.get("outcome");
         for (Outcome outcome : Outcome.values()) {
             if (given != null && given.text().equals(outcome.word)) {

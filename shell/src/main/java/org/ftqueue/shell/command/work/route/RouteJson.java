@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -33,6 +35,15 @@ final class RouteJson {
      * @param text the content of a string, and otherwise the JSON
      */
     record Value(String json, String text) {}
+
+    /** JSON that is too large to take apart. The message names the limit, as words that follow "with". */
+    static final class ExcessException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private ExcessException(String excess) {
+            super(excess);
+        }
+    }
 
     private RouteJson() {}
 
@@ -67,7 +78,11 @@ final class RouteJson {
         return bytes.toByteArray();
     }
 
-    /** Returns the values of an object in their order; none unless the bytes are exactly one object with distinct names. */
+    /**
+     * Returns the values of an object in their order; none unless the bytes are exactly one object with distinct names.
+     *
+     * @throws ExcessException if the object exceeds a limit
+     */
     static Map<String, Value> members(byte[] object) {
         try (JsonParser json = FACTORY.createParser(object)) {
             return members(json);
@@ -90,10 +105,21 @@ final class RouteJson {
             return Map.of();
         }
         Map<String, Value> members = new LinkedHashMap<>();
-        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-            if (members.put(name, nextValue(json)) != null || members.size() > MOST_NAMES) {
-                return Map.of();
+        try {
+            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+                if (members.put(name, nextValue(json)) != null) {
+                    return Map.of();
+                } else if (members.size() > MOST_NAMES) {
+                    throw new ExcessException("more than " + MOST_NAMES + " names in one object");
+                }
             }
+        } catch (StreamConstraintsException excess) {
+            StreamReadConstraints most = FACTORY.streamReadConstraints();
+            throw new ExcessException(
+                    json.getParsingContext().getNestingDepth() >= most.getMaxNestingDepth()
+                            ? "JSON that is nested more than " + most.getMaxNestingDepth() + " deep"
+                            : "a number of more than " + most.getMaxNumberLength() + " digits, or a name of more than "
+                                    + most.getMaxNameLength() + " characters");
         }
         return json.nextToken() == null ? members : Map.of();
     }
