@@ -27,7 +27,7 @@ items:
           containers: &containers
             - name: restore
               image: ftqueue:0.10.0
-              command: [tini, --, bash, -c, 'exec ftq backup restore "/backups/$FILE" --config /etc/ftqueue/cluster.yaml --id "$NODE" --paused']
+              command: [tini, --, bash, -c, 'exec ftq backup restore "/backups/$FILE" --config /etc/ftqueue/cluster.yaml --id "$NODE"']
               env:
                 - name: FILE
                   valueFrom: {configMapKeyRef: {name: ftqueue-restore, key: file}}

@@ -74,7 +74,7 @@ class BackupIT {
         assertThat(before.answered()).isLessThan(recorder.history().answered());
 
         Path restored = directory.resolve("restored");
-        ftq("local", "start", "--dir", restored.toString(), "--from", file);
+        ftq("local", "start", "--dir", restored.toString(), "--from", file, "--no-paused");
         try {
             ftq("cluster", "verify", "--dir", restored.toString());
             List<Event> events = new ArrayList<>(before.events());
@@ -86,7 +86,17 @@ class BackupIT {
         // Whoever restores a node on another machine gets a member of the same cluster.
         Path elsewhere = directory.resolve("elsewhere");
         String config = restored.resolve("cluster.yaml").toString();
-        assertThat(ftq("backup", "restore", file, "--config", config, "--id", "2", "--set", "data=" + elsewhere))
+        assertThat(ftq(
+                        "backup",
+                        "restore",
+                        file,
+                        "--config",
+                        config,
+                        "--id",
+                        "2",
+                        "--set",
+                        "data=" + elsewhere,
+                        "--no-paused"))
                 .isEqualTo(elsewhere.resolve("n2") + "\n");
         assertThat(elsewhere.resolve("n2").resolve("node.json"))
                 .hasSameTextualContentAs(restored.resolve("data").resolve("n2").resolve("node.json"));
@@ -142,7 +152,7 @@ class BackupIT {
         String data =
                 cluster.directory().resolve("data").resolve(survivor.value()).toString();
         assertThat(ftq("recover", data)).matches(survivor + "\t[0-9]+\t[0-9]+\t[0-9]+\tyes\n");
-        ftq("recover", data, "--apply", "--yes");
+        ftq("recover", data, "--apply", "--yes", "--no-paused");
         cluster.restart(survivor);
 
         recorder.awaitFurtherAnswers(SOME_ANSWERS);

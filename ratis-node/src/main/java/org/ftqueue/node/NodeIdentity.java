@@ -201,7 +201,7 @@ public record NodeIdentity(
     /** What to do then, in one line. */
     String misplaced(NodeId other, NodeInfo who, Path directory) {
         String remedy = isHeir()
-                ? "; after a restore, every node needs the same backup file, and --paused on all or none; otherwise keep"
+                ? "; after a restore, every node needs the same backup file, and --no-paused on all or none; otherwise keep"
                 : "; keep";
         return other + " belongs to cluster " + cluster + " " + who.clusterId().orElseThrow() + ", but " + directory
                 + " belongs to another cluster of that name, " + clusterId.orElseThrow()

@@ -419,9 +419,23 @@ public final class Recovery implements AutoCloseable {
         return apply(origin, false, this::replay);
     }
 
-    /** As {@link #apply(UUID)}, but goes on without the chunks of which no survivor has a good copy. */
-    public Recovered applyDespiteLostChunks(UUID origin) throws IOException {
-        return apply(origin, true, this::replay);
+    /**
+     * As {@link #apply(UUID)}, but {@code change} gets the state before it is written.
+     *
+     * @param mayLoseChunks whether to go on without the chunks of which no survivor has a good copy
+     */
+    public Recovered applyChanged(UUID origin, boolean mayLoseChunks, Consumer<Replica> change) throws IOException {
+        return apply(origin, mayLoseChunks, new Steps() {
+            @Override
+            public Replica replay(Chunks chunks) throws IOException {
+                return Recovery.this.replay(chunks);
+            }
+
+            @Override
+            public void change(Replica state, Chunks chunks, Path work) {
+                change.accept(state);
+            }
+        });
     }
 
     Recovered apply(UUID origin, boolean mayLoseChunks, Steps steps) throws IOException {

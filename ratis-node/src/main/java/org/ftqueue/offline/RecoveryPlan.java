@@ -34,7 +34,7 @@ import org.ftqueue.statemachine.queue.view.QueueContents;
 import org.ftqueue.text.StackTraces;
 
 /**
- * A {@link Recovery} that changes the state, to get past a bug: it ends before an entry, empties queues, or pauses all. Creating the
+ * A {@link Recovery} that changes the state, to get past a bug: it ends before an entry, or empties queues. Creating the
  * plan rehearses the changes in memory. It holds one state at a time, and so replays the log several times. For one thread.
  */
 public final class RecoveryPlan {
@@ -55,8 +55,9 @@ public final class RecoveryPlan {
      *
      * @param before the index of the first entry to drop
      * @param emptied the queues whose jobs go to files, each once
+     * @param paused whether all queues begin paused; if it is empty, they do when confirmed requests may be lost
      */
-    public record Changes(OptionalLong before, List<Label> emptied, boolean paused) {
+    public record Changes(OptionalLong before, List<Label> emptied, Optional<Boolean> paused) {
         /** Returns whether they remove what triggers a bug, which a majority of the old nodes cannot do. */
         public boolean avoidBug() {
             return before.isPresent() || !emptied.isEmpty();
@@ -80,11 +81,9 @@ public final class RecoveryPlan {
         Optional<OrderedEntry> failed = changes.before().isPresent()
                 ? Optional.of(examine(changes.before().getAsLong()))
                 : Optional.empty();
-        if (changes.avoidBug()) {
-            RunningMembers.among(recovery.newest().log().members())
-                    .forEach(member -> doubts.add(
-                            member.id() + " still runs at " + member.endpoints().raft()));
-        }
+        RunningMembers.among(recovery.newest().log().members())
+                .forEach(member -> doubts.add(
+                        member.id() + " still runs at " + member.endpoints().raft()));
         recovery.lost().forEach(id -> doubts.add("the directory of " + id + " was not given"));
         recovery.survivors().stream()
                 .filter(survivor ->
@@ -179,7 +178,7 @@ public final class RecoveryPlan {
                 .filter(label -> !doubts.isEmpty() && !changes.emptied().contains(label))
                 .forEach(label -> lines.add("The waiting jobs of queue '" + label + "' lose their unique keys."));
         lines.addAll(emptyQueues(state));
-        if (changes.paused()) {
+        if (pauses()) {
             lines.addAll(pauseNotes.apply(state));
             state.restoredQueues().pauseAll();
         }
@@ -188,6 +187,10 @@ public final class RecoveryPlan {
                 .flatMap(onlyTime -> bugAt(onlyTime, state));
         obstacle = again.map(this::haltsAgain).or(() -> snapshotBug(state));
         return again;
+    }
+
+    private boolean pauses() {
+        return changes.paused().orElse(!doubts.isEmpty());
     }
 
     private String haltsAgain(BrokenState broken) {
@@ -317,7 +320,7 @@ public final class RecoveryPlan {
                 queues.add(new ExportedQueue(label, contents(state, label), chunks, line, work.resolve(EXPORTED)));
             }
             emptyQueues(state);
-            if (changes.paused()) {
+            if (pauses()) {
                 state.restoredQueues().pauseAll();
             }
             if (doubts.isEmpty()) {

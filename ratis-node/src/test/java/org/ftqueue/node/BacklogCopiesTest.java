@@ -141,7 +141,7 @@ class BacklogCopiesTest {
                                 refusal -> assertThat(refusal.chunks()).hasSize(1));
                 assertThat(filesBelow(directory)).isEqualTo(before);
 
-                Recovery.Recovered recovered = recovery.applyDespiteLostChunks(new UUID(1, 2));
+                Recovery.Recovered recovered = recovery.applyChanged(new UUID(1, 2), true, state -> {});
                 assertThat(recovered.lostChunks()).hasSize(1);
                 assertThat(Files.getAttribute(chunksOf(cluster, newest).resolve(first.getFileName()), "unix:nlink"))
                         .as("the kept directory shares the file")

@@ -163,7 +163,7 @@ class RecoveryTest {
     private static List<String> doubts(Path... directories) throws IOException {
         try (Recovery recovery = Recovery.of(List.of(directories))) {
             RecoveryPlan.Changes changes =
-                    new RecoveryPlan.Changes(OptionalLong.empty(), List.of(Label.of("jobs")), false);
+                    new RecoveryPlan.Changes(OptionalLong.empty(), List.of(Label.of("jobs")), Optional.of(false));
             return new RecoveryPlan(recovery, changes, state -> List.of()).doubts();
         }
     }

@@ -112,7 +112,7 @@ public final class Operator {
     /** Makes a node that is down the only member of a new cluster, with {@code ftq recover}. */
     public void recover(NodeId id) {
         String ftq = cluster.distribution().home().resolve("bin/ftq").toString();
-        Program.run(ftq, "recover", cluster.dataOf(id).toString(), "--apply", "--yes");
+        Program.run(ftq, "recover", cluster.dataOf(id).toString(), "--apply", "--yes", "--no-paused");
     }
 
     /** Returns when the node serves nobody. */

@@ -49,7 +49,7 @@ public final class RestorableNode implements AutoCloseable {
     public void restore() {
         cluster.terminate(node);
         FileTree.delete(cluster.dataOf(node));
-        ftq.done("backup", "restore", backup, "--id=" + node, "--config=" + cluster.file());
+        ftq.done("backup", "restore", backup, "--id=" + node, "--config=" + cluster.file(), "--no-paused");
         cluster.restart(node);
         cluster.awaitLeader();
     }

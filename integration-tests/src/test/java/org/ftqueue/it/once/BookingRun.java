@@ -214,7 +214,7 @@ public final class BookingRun implements AutoCloseable {
         push(20);
         awaitAllDone();
 
-        startCluster("restored", "--nodes", "1", "--from", backup);
+        startCluster("restored", "--nodes", "1", "--from", backup, "--no-paused");
         cluster.command("queue", "resume", shop.queue());
         startWorker();
         push(20);

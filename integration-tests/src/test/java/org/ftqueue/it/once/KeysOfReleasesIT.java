@@ -70,7 +70,7 @@ class KeysOfReleasesIT {
                         .join();
             }
             old.command("backup", "create", backup);
-            restored.start("--nodes", "1", "--from", backup);
+            restored.start("--nodes", "1", "--from", backup, "--no-paused");
 
             assertThat(keys).allMatch(keys(restored.client())::contains);
             assertThat(restored.texts("idempotencyKey", "queue", "take", "parked"))

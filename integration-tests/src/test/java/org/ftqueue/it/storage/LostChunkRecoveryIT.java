@@ -76,7 +76,8 @@ class LostChunkRecoveryIT {
                     .containsPattern("no survivor has a valid copy of chunk \\S+, so nothing was changed")
                     .contains("--allow-lost-chunks");
 
-            FtqCommand.Ended recovered = ftq.run("recover", data, "--apply", "--yes", "--allow-lost-chunks");
+            FtqCommand.Ended recovered =
+                    ftq.run("recover", data, "--apply", "--yes", "--allow-lost-chunks", "--no-paused");
             assertThat(recovered.code()).as(recovered.err()).isZero();
             assertThat(recovered.err())
                     .containsPattern("No survivor has a valid copy of chunk \\S+\\. ")

@@ -221,7 +221,7 @@ class EarlierReleasesIT extends RecordedClusters {
     void aBackupWithAccessControlIsRestored(Path release) throws IOException {
         unpack(release);
         FileTree.copy(files.resolve("secured/certs"), Files.createDirectories(files.resolve("restored/certs")));
-        start("restored", "local", "--nodes 1 --tls --from " + quoted("secured.ftqb"));
+        start("restored", "local", "--nodes 1 --tls --no-paused --from " + quoted("secured.ftqb"));
         repeat(release, "secured", "restored");
     }
 
@@ -231,7 +231,13 @@ class EarlierReleasesIT extends RecordedClusters {
         unpack(release);
         Path config = Files.createDirectories(files.resolve("restored")).resolve("cluster.yaml");
         ConfigPorts.renew(Files.copy(files.resolve(cluster).resolve("cluster.yaml"), config));
-        ftq.done("backup", "restore", files.resolve(cluster + ".ftqb").toString(), "--id=n1", "--config=" + config);
+        ftq.done(
+                "backup",
+                "restore",
+                files.resolve(cluster + ".ftqb").toString(),
+                "--id=n1",
+                "--config=" + config,
+                "--no-paused");
         restartNode("restored");
 
         repeat(release, cluster, "restored");
@@ -242,7 +248,7 @@ class EarlierReleasesIT extends RecordedClusters {
     @MethodSource("releases")
     void aBackupIsRestored(Path release) throws IOException {
         unpack(release);
-        start("restored", "local", "--nodes 1 --from " + quoted("backup.ftqb"));
+        start("restored", "local", "--nodes 1 --no-paused --from " + quoted("backup.ftqb"));
         repeat(release, "stopped", "restored");
     }
 
@@ -278,6 +284,10 @@ class EarlierReleasesIT extends RecordedClusters {
 
         assertThat(files.resolve("halted/data/n1/before-recovery-1/halt.txt")).hasContent(report);
         restartNode("halted");
+        assertThat(run("halted", "queue pop jobs").err())
+                .as("confirmed requests may be lost")
+                .contains("paused");
+        succeed("halted", "queue resume --all");
         assertThat(popAllJobs("halted")).containsExactly("first", "second");
     }
 

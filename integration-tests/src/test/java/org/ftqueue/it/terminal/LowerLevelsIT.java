@@ -125,13 +125,7 @@ class LowerLevelsIT extends RecordedClusters {
         unpack(release("0.1.0"));
         Path config = Files.createDirectories(files.resolve("restored")).resolve("cluster.yaml");
         ConfigPorts.renew(Files.copy(files.resolve("stopped/cluster.yaml"), config));
-        ftq.done(
-                "backup",
-                "restore",
-                files.resolve("backup.ftqb").toString(),
-                "--id=n1",
-                "--config=" + config,
-                "--paused");
+        ftq.done("backup", "restore", files.resolve("backup.ftqb").toString(), "--id=n1", "--config=" + config);
         restartNode("restored");
 
         assertThat(level("restored")).isEqualTo(Replica.RESTORED_LEVEL.number());

@@ -54,7 +54,13 @@ class RestoreDrillIT {
         assertWatched();
         assertThat(type(page.next()))
                 .as("the rehearsal")
-                .contains("imports", "reports", "held", "this cluster has TLS");
+                .contains(
+                        "imports",
+                        "reports",
+                        "held",
+                        "this cluster has TLS",
+                        "--except=held --dir ",
+                        "do not go to this copy");
 
         startWorker();
         Set<String> firstRuns = awaitAllJobs();
@@ -75,7 +81,7 @@ class RestoreDrillIT {
 
         assertThat(type(page.next() + page.next()))
                 .containsPattern("the backup is from 2[-0-9T:]+Z, .* ago; queues: 3, items: \\d+, schedules: 2")
-                .contains("run again", "are valid again", "ftq queue resume --all --except=held");
+                .contains("run again", "are valid again", keyId + " of ", "ftq queue resume --all --except=held");
         assertThat(ftq("access keys")).contains(keyId);
         assertThat(ftq("queue show imports -o json")).contains("\"paused\":true");
         assertThat(ftq("schedule list -o json")).containsOnlyOnce("\"paused\":true");

@@ -203,6 +203,9 @@ class BadInputTest {
             2 | --keep is at least 1, not 0 | backup create . --keep 0 --connect h:1
             7 | no directory pom.xml to write to | backup create pom.xml --keep 2 --connect h:1
             2 | --paused is for a restore | local start --paused
+            2 | --no-paused is for a restore | local start --no-paused
+            2 | contradict each other | recover . --paused --no-paused
+            2 | --from needs --dir | local start --from ../ratis-node/src/test/resources/backup-with-chunks.ftqb
             2 | --all takes neither a queue | queue resume jobs --all
             2 | --except needs --all | queue resume --except jobs
             7 | /no to write to | backup create no/x.ftqb --connect h:1

@@ -245,7 +245,8 @@ class ContainerFilesTest {
             assertThat(values(job, "claimName"))
                     .containsExactly("data-ftqueue-" + node + "-0", value(backup, "claimName"));
             assertThat(lastLineOf(job, Map.of("NODE", node, "FILE", "monday.ftqb")))
-                    .contains("/monday.ftqb ", "--id " + node + " --paused")
+                    .contains("/monday.ftqb ", "--id " + node)
+                    .doesNotContain("--no-paused")
                     .satisfies(ContainerFilesTest::assertIsCommand);
         }
     }

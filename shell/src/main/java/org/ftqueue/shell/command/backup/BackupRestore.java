@@ -30,12 +30,13 @@ import picocli.CommandLine.Parameters;
             "Restore a backup into the data directory of one node of a new cluster.",
             "Run it for every node of the configuration, with the same file and options. Start them without",
             "--bootstrap. On one machine, 'ftq local start --dir NEW --from FILE' does all of it.",
+            "All queues start paused, since finished jobs run again; it prints the command that resumes them.",
             "Plain output is the data directory."
         },
         footer = {
             "",
             "Examples:",
-            "  ftq backup restore monday.ftqb --config cluster.yaml --id n1 --paused",
+            "  ftq backup restore monday.ftqb --config cluster.yaml --id n1",
             "  ftq node start --config cluster.yaml --id n1"
         })
 final class BackupRestore extends ShellCommand {
@@ -56,10 +57,8 @@ final class BackupRestore extends ShellCommand {
             description = "Id of the node in that file, such as n1 or 1.")
     private String id;
 
-    @Option(
-            names = "--paused",
-            description = "Pause all queues, so that no job repeats before 'ftq queue resume --all'.")
-    private boolean paused;
+    @Mixin
+    private PauseOption pause;
 
     /** Has no effect: each restore gives out other numbers by itself. */
     @Option(names = "--attempt", paramLabel = "N", hidden = true)
@@ -88,6 +87,7 @@ final class BackupRestore extends ShellCommand {
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
+        boolean paused = pause.pauses();
         Failure.refuseDirectory(file);
         NodeId node = Invocation.checked(() -> NodeId.parse(id));
         ClusterConfig config = overrides.read(configuration, shell).config();
@@ -102,14 +102,15 @@ final class BackupRestore extends ShellCommand {
                                 + configuration + ", with tls.mode required");
             }
             date = RestoreNotes.date(backup.state());
-            List<String> notes = RestoreNotes.of(backup.state(), paused, Instant.now());
+            List<String> notes = RestoreNotes.of(backup.state(), Instant.now());
+            List<String> steps = RestoreNotes.steps(backup.state(), paused, "");
             cluster = Restore.of(backup, config, new Restore.Changes(paused, Optional.empty()));
             requireNotBegun(cluster, config);
             cluster.writeTo(config.dataOf(node), node);
             if (!shell.output().format().isData()) {
                 notes.forEach(shell.output()::remark);
             }
-            RestoreNotes.endingJobs(backup.state(), paused).forEach(shell.output()::remark);
+            steps.forEach(shell.output()::remark);
         }
         return shell.print(Result.one(
                 Field.everywhere("directory", config.dataOf(node)),

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
@@ -29,6 +28,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
             "Stop all surviving nodes and pass their data directories. Without --apply this is a dry run: it",
             "shows which node has the newest log, which changes may be lost, and which unconfirmed changes may",
             "take effect. It also replays the log, and reports a failing entry and chunks with no intact copy.",
+            "The new cluster starts paused, unless the command proves that no confirmed request is lost.",
             "Plain output has five columns, separated by tabs: id, term, index, committed, newest."
         },
         footer = {
@@ -95,8 +96,8 @@ public final class RecoverCommand extends ShellCommand {
             description = "Move the jobs of this queue to files and pause it, if its state triggers a bug. Repeatable.")
     private List<String> emptied = new ArrayList<>();
 
-    @Option(names = "--paused", description = "Pause all queues of the new cluster.")
-    private boolean paused;
+    @Mixin
+    private PauseOption pause;
 
     @Option(
             names = "--allow-lost-requests",
@@ -123,12 +124,17 @@ public final class RecoverCommand extends ShellCommand {
             recovery.survivors().forEach(survivor -> damagedTail(survivor).ifPresent(story::add));
             recovery.survivors()
                     .forEach(survivor -> uncounted(recovery, survivor).ifPresent(story::add));
-            if (changes.avoidBug() || (paused && !recovery.majority())) {
+            if (changes.avoidBug()) {
                 runPlan(recovery, changes, story, shell);
             } else if (apply) {
                 confirm(recovery, shell);
-                report(recovery, apply(recovery), story, shell);
+                List<String> notes = new ArrayList<>();
+                report(recovery, apply(recovery, notes), story, shell);
+                notes.forEach(line -> warn(line, story, shell));
             } else if (!recovery.majority()) {
+                if (pause.pauses()) {
+                    story.add("The new cluster starts with all queues paused, since finished jobs may run again.");
+                }
                 obstacle(recovery).ifPresent(line -> warn(line, story, shell));
             }
             print(recovery, story, shell);
@@ -144,7 +150,7 @@ public final class RecoverCommand extends ShellCommand {
                 before.map(OptionalLong::of).orElse(OptionalLong.empty()),
                 Invocation.checked(
                         () -> emptied.stream().map(Label::of).distinct().toList()),
-                paused);
+                pause.choice());
     }
 
     private static Optional<String> halt(Recovery recovery) throws IOException {
@@ -175,13 +181,13 @@ public final class RecoverCommand extends ShellCommand {
 
     private void runPlan(Recovery recovery, RecoveryPlan.Changes changes, List<String> story, Invocation shell)
             throws IOException {
-        RecoveryPlan plan = new RecoveryPlan(recovery, changes, RestoreNotes::ofPause);
-        Optional<String> refusal = refusal(recovery, plan, changes);
+        RecoveryPlan plan = new RecoveryPlan(recovery, changes, RestoreNotes::ofRecovery);
+        Optional<String> refusal = refusal(recovery, plan);
         if (apply && refusal.isPresent()) {
             throw new Failure(ExitCode.REJECTED, "nothing was changed: " + refusal.get());
         }
         plan.lines().forEach(line -> warn(line, story, shell));
-        if (changes.avoidBug() && refusal.isEmpty()) {
+        if (refusal.isEmpty()) {
             warn(
                     plan.doubts().isEmpty() ? "No confirmed request is lost." : "Warning: " + doubts(plan) + ".",
                     story,
@@ -204,13 +210,12 @@ public final class RecoverCommand extends ShellCommand {
         applied.lines().forEach(line -> warn(line, story, shell));
     }
 
-    private Optional<String> refusal(Recovery recovery, RecoveryPlan plan, RecoveryPlan.Changes changes) {
-        if (changes.avoidBug() && !plan.doubts().isEmpty() && !allowLostRequests) {
+    private Optional<String> refusal(Recovery recovery, RecoveryPlan plan) {
+        if (!plan.doubts().isEmpty() && !allowLostRequests) {
             return Optional.of(
                     doubts(plan)
                             + ". Stop every member, and then give its directory or a new copy. If the other nodes or the earlier version get past the bug, run those instead; --allow-lost-requests accepts the loss");
-        } else if (changes.avoidBug()
-                && !recovery.newest().equals(recovery.survivors().get(0))) {
+        } else if (!recovery.newest().equals(recovery.survivors().get(0))) {
             return Optional.of(
                     "the new cluster must start from " + recovery.newest().id()
                             + ", but only the first directory is changed, since the others may be copies; run the command on that node, with its own directory first");
@@ -277,10 +282,15 @@ public final class RecoverCommand extends ShellCommand {
                         + " is not the directory of a current member, so it does not count for a majority.");
     }
 
-    private Recovery.Recovered apply(Recovery recovery) throws IOException {
-        UUID origin = Randomness.system().uuid();
+    /** Adds the lines about the pause to {@code notes}. */
+    private Recovery.Recovered apply(Recovery recovery, List<String> notes) throws IOException {
         try {
-            return allowLostChunks ? recovery.applyDespiteLostChunks(origin) : recovery.apply(origin);
+            return recovery.applyChanged(Randomness.system().uuid(), allowLostChunks, state -> {
+                if (pause.pauses()) {
+                    notes.addAll(RestoreNotes.ofRecovery(state));
+                    state.restoredQueues().pauseAll();
+                }
+            });
         } catch (LostChunksException e) {
             throw new Failure(ExitCode.REJECTED, e.getMessage() + ", so nothing was changed; " + LOST_CHUNKS_REMEDY);
         }

@@ -16,6 +16,7 @@ import org.ftqueue.text.ShellWord;
 /** Tells the operator what a restore undoes and repeats. */
 public final class RestoreNotes {
     private static final int MOST_WARNINGS = 20;
+    private static final String PREFIX = "ftq: ";
     private static final Duration ONCE_KEEP = Duration.ofDays(7);
 
     private RestoreNotes() {}
@@ -25,8 +26,8 @@ public final class RestoreNotes {
         return state.restoredQueues().timeOfDay().map(time -> time.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** Returns the lines for a backup's state. Call it before the restore changes that state. */
-    public static List<String> of(Replica state, boolean paused, Instant now) {
+    /** Returns the lines that explain a restore of this state. Call it before the restore changes that state. */
+    public static List<String> of(Replica state, Instant now) {
         Replica.Figures figures = state.figures();
         List<String> lines = new ArrayList<>();
         if (figures.queues() == 0) {
@@ -52,29 +53,59 @@ public final class RestoreNotes {
         lines.add("a schedule is paused only if it was paused in the backup; 'ftq schedule list' shows that");
         lines.add(
                 "access keys, certificates and rights that were revoked since then are valid again; revoke them again");
-        List<Label> pausedBefore = state.restoredQueues().paused();
-        if (!pausedBefore.isEmpty()) {
-            lines.add("queues that were paused before the backup: " + pausedBefore.size()
-                    + "; --all without --except resumes them too");
+        return lines;
+    }
+
+    /**
+     * Returns the lines that the operator must see in every format: the access keys, and how to resume. Call it before the queues are paused.
+     *
+     * @param clusterOption the words that send a command to the new cluster, each after a space; may be empty
+     */
+    public static List<String> steps(Replica state, boolean paused, String clusterOption) {
+        List<String> lines = new ArrayList<>(keys(state, clusterOption));
+        if (paused) {
+            lines.addAll(pause(state, clusterOption));
+        } else {
+            lines.add("workers get jobs as soon as the nodes run, because of --no-paused");
         }
-        lines.add(
-                paused
-                        ? "all queues are paused; to let workers continue, run: " + resume(pausedBefore)
-                        : "workers get jobs as soon as the nodes run; a restore with --paused would hold them back");
         return lines;
     }
 
     /** Returns the lines for a recovered state whose queues are about to be paused. */
-    static List<String> ofPause(Replica state) {
-        List<String> lines = new ArrayList<>(endingJobs(state, true));
-        lines.add("All queues are paused; to let workers continue, run: "
-                + resume(state.restoredQueues().paused()));
+    static List<String> ofRecovery(Replica state) {
+        return steps(state, true, "").stream()
+                .map(line -> line.startsWith(PREFIX) ? line : Character.toUpperCase(line.charAt(0)) + line.substring(1))
+                .toList();
+    }
+
+    private static List<String> keys(Replica state, String clusterOption) {
+        List<String> lines = state.restoredKeys().stream()
+                .filter(key -> key.leftMillis().orElse(Long.MAX_VALUE) > 0)
+                .map(key -> "  " + key.id() + " of " + ShellWord.of(key.name()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (!lines.isEmpty()) {
+            lines.add(
+                    0,
+                    "these access keys are valid until they expire, also if they were revoked since; 'ftq access"
+                            + " revoke-key ID" + clusterOption + "' revokes one:");
+        }
         return lines;
     }
 
-    /** Returns warnings that name the jobs which end during the pause; none for a restore without one. */
-    public static List<String> endingJobs(Replica state, boolean paused) {
-        List<EndingJobs> all = paused ? state.restoredQueues().endingJobs() : List.of();
+    private static List<String> pause(Replica state, String clusterOption) {
+        List<String> lines = endingJobs(state);
+        List<Label> pausedBefore = state.restoredQueues().paused();
+        if (!pausedBefore.isEmpty()) {
+            lines.add("queues that were paused already: " + pausedBefore.size()
+                    + "; the next command leaves them paused, and --all without --except resumes them too");
+        }
+        lines.add("all queues are paused; to let workers continue, run: " + resume(pausedBefore) + clusterOption);
+        return lines;
+    }
+
+    /** Returns warnings that name the jobs which end during the pause. */
+    private static List<String> endingJobs(Replica state) {
+        List<EndingJobs> all = state.restoredQueues().endingJobs();
         List<String> lines = new ArrayList<>(
                 all.stream().limit(MOST_WARNINGS).map(RestoreNotes::warning).toList());
         if (all.size() > MOST_WARNINGS) {

@@ -44,6 +44,17 @@ public final class ClusterSwitch {
         say(known, cluster, changed);
     }
 
+    /** A copy of a backup has been started. The current cluster stays, since new workers would run the copy's jobs again. */
+    public void restored(Path directory) {
+        ClusterPlace place = ClusterPlace.of(directory);
+        if (state.temporary().isPresent() || state.isCurrent(place, true) || state.isCurrent(place, false)) {
+            started(directory);
+        } else {
+            remark("commands and new workers do not go to this copy; add " + option(place) + ", or run 'ftq use "
+                    + ShellWord.of(place) + "'");
+        }
+    }
+
     /**
      * Its processes have ended. If it was the current one, the one before it is current again, if that answers. No older
      * one is: commands that fail do less harm than commands to a cluster that nobody thinks of any more.

@@ -16,6 +16,7 @@ import org.ftqueue.api.RaftTransport;
 import org.ftqueue.config.Overrides;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.offline.Restore;
+import org.ftqueue.shell.command.backup.PauseOption;
 import org.ftqueue.shell.command.backup.RestoreNotes;
 import org.ftqueue.shell.command.cert.LocalCertificates;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
@@ -33,6 +34,7 @@ import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalSettings;
 import org.ftqueue.shell.local.NewCluster;
+import org.ftqueue.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,11 +69,12 @@ final class LocalStart extends ShellCommand {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "Restore this backup into a new cluster. If it has access control, this implies --tls.")
+            description = "Restore this backup into a new cluster in --dir, which starts paused and does not become the"
+                    + " current one. If it has access control, this implies --tls.")
     private Path backup;
 
-    @Option(names = "--paused", description = "With --from: pause all queues, until 'ftq queue resume --all'.")
-    private boolean paused;
+    @Mixin
+    private PauseOption pause;
 
     @Option(
             names = "--tls",
@@ -121,7 +124,11 @@ final class LocalStart extends ShellCommand {
                         .remark(node.id() + " is still catching up, so its counts of queues and items are incomplete"));
         ReportedTransport.remark(view, shell);
         StandingFaults.remark(cluster, shell);
-        new ClusterSwitch(shell).started(cluster.root());
+        if (backup == null) {
+            new ClusterSwitch(shell).started(cluster.root());
+        } else {
+            new ClusterSwitch(shell).restored(cluster.root());
+        }
         if (!shell.output().format().isData()) {
             console(cluster, view).ifPresent(shell.output()::remark);
             view.leader()
@@ -159,16 +166,26 @@ final class LocalStart extends ShellCommand {
             throw Failure.usage("a local cluster has 1 to " + MAX_NODES + " nodes, not " + nodes);
         }
         if (backup == null) {
-            if (paused) {
-                throw Failure.usage("--paused is for a restore; add --from FILE");
+            if (pause.choice().isPresent()) {
+                throw Failure.usage(
+                        (pause.pauses() ? "--paused" : "--no-paused") + " is for a restore; add --from FILE");
             }
             return openOrCreate(path, Optional.empty(), shell);
         }
         // Before anything is made for it.
         Failure.refuseDirectory(backup);
         try (OpenBackup state = OpenBackup.of(backup)) {
-            List<String> notes = new ArrayList<>(RestoreNotes.of(state.state(), paused, Instant.now()));
-            notes.addAll(RestoreNotes.endingJobs(state.state(), paused));
+            if (shell.options().directory().isEmpty()
+                    && path.equals(shell.environment().state().defaultCluster())) {
+                throw Failure.usage(
+                        "--from needs --dir or --temporary, since a later 'ftq local start' would take a copy in"
+                                + " the default directory for your usual cluster");
+            }
+            List<String> notes = new ArrayList<>(RestoreNotes.of(state.state(), Instant.now()));
+            List<String> steps = RestoreNotes.steps(
+                    state.state(),
+                    pause.pauses(),
+                    " --dir " + ShellWord.of(path.toAbsolutePath().normalize()));
             if (state.state().isAccessControlled()) {
                 tls = true;
                 notes.add("access control is on, so this cluster has TLS; your client '" + ClusterChoice.USER
@@ -178,6 +195,7 @@ final class LocalStart extends ShellCommand {
             if (!shell.output().format().isData()) {
                 notes.forEach(shell.output()::remark);
             }
+            steps.forEach(shell.output()::remark);
             return cluster;
         }
     }
@@ -191,7 +209,9 @@ final class LocalStart extends ShellCommand {
                     TemporaryOption.name(shell, directory.root()), nodes == null ? DEFAULT_NODES : nodes, first);
             return state.isPresent()
                     ? cluster.writeTo(
-                            directory, state.get(), new Restore.Changes(paused, Optional.of(ClusterChoice.USER)))
+                            directory,
+                            state.get(),
+                            new Restore.Changes(pause.pauses(), Optional.of(ClusterChoice.USER)))
                     : cluster.writeTo(directory);
         }
         if (state.isPresent()) {

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,13 +15,17 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.wire.queue.ManagementOps;
 
 /** One run of {@code ftq queue resume --all}. */
 final class ResumeAll {
+    private static final int MOST_NAMED = 100;
+
     private final Invocation shell;
     private final PartialWork work;
     private final AtomicLong resumed = new AtomicLong();
+    private final List<String> named = new ArrayList<>();
 
     ResumeAll(Invocation shell) {
         this.shell = shell;
@@ -32,6 +37,9 @@ final class ResumeAll {
         long count = work.run(
                 failure -> PartialWork.repeatable(failure, resumed.get(), "queue", "resumed"),
                 () -> resume(ids(except)));
+        if (shell.output().forPeople() && !named.isEmpty()) {
+            shell.output().remark("resumed: " + String.join(", ", named) + (count > named.size() ? ", ..." : ""));
+        }
         return shell.print(Result.one(Field.everywhere("resumed", count)));
     }
 
@@ -54,6 +62,9 @@ final class ResumeAll {
                     var resume =
                             new QueueCommand.Resume(QueueRef.of(queue.summary().label()));
                     resumed.addAndGet(work.operations().changeAnew(resume).number());
+                    if (named.size() < MOST_NAMED) {
+                        named.add(ShellWord.of(queue.summary().label()));
+                    }
                 }
             }
         }
