@@ -25,7 +25,7 @@ from .errors import (
     UnavailableError,
     WorkerFaultError,
 )
-from .items import Failure, Item, Lease, Pushed, Schedule, ScheduleOptions
+from .items import Failure, Item, Lease, Pushed, PushedCall, Schedule, ScheduleOptions
 from .jobs import Job, JobCancelledError, JobFailedError, ResultNotKeptError
 from .records import (
     BatchInfo,
@@ -72,6 +72,7 @@ __all__ = [
     "PermanentFailureError",
     "Progress",
     "Pushed",
+    "PushedCall",
     "QueueDetails",
     "QueueFull",
     "QueueOutcomes",

@@ -4,6 +4,7 @@ Clients and transactions have these functions as methods; `Client.submit` takes 
 str) or its id (an int). Durations are seconds or a timedelta.
 """
 
+import hashlib
 import math
 import os
 import re
@@ -17,7 +18,7 @@ from typing import Any, Generic, TypeVar
 
 from ._wire import _checkpoints, _record_replies, _replies
 from ._wire._codec import sized
-from .items import Item, Lease, Pushed, Schedule
+from .items import Item, Lease, Pushed, PushedCall, Schedule
 from .records import BatchInfo, GroupInfo, ItemState, QueueDetails, QueuedItem
 
 T = TypeVar("T", covariant=True)
@@ -31,6 +32,8 @@ _MAX_COMMAND_BYTES = 1_089_600
 _ATTRIBUTE_NAME = re.compile(r"[A-Za-z0-9_.-]{1,256}")
 _ITEM_ID = re.compile(r"([0-9]{1,10})-([0-9]{1,18})(?:\.([0-9a-fA-F]{1,8}))?")
 _MAX_RESULT_BYTES = 64 << 10
+_MAX_OPERATIONS, _MAX_PUSHES = 1000, 10_000
+_PUSHES = frozenset((0x03, 0x08, 0x10, 0x11))
 _RELEASE, _UNCOUNTED, _REJECT = 1, 2, 3
 #: An opcode alone does not tell whether its operation is a query, so each new query needs a place here.
 _QUERIES = frozenset(range(0x41, 0x54))
@@ -141,6 +144,18 @@ def push(
     later = (_optional(unique, "unique key"), b"\x01" if replace else b"", _optional(batch, "batch name"))
     encoded = (b"\x11" if ids else b"\x10") + target + _tags(values + later) + bodies
     return Command(encoded, _replies.pushed, adds, group=group_bytes.decode())
+
+
+def push_remembered(item: Item | Lease, call: bytes, push: Command[Pushed], *, occurrence: int = 1) -> Command[PushedCall]:
+    """Sends a `push` with `ids=True` for a running job, which remembers the call. An equal call of a later run stores nothing.
+
+    `call` has the same bytes for equal calls, and `occurrence` numbers the equal calls of one run. It is a plain push if the
+    lease is lost, if it has a unique key, or if the job remembers 2,000 calls. It cannot stand in a transaction.
+    """
+    if push.encoded[0] != 0x11:
+        raise ValueError("give a push with ids, such as commands.push(queue, item, ids=True)")
+    digest = hashlib.sha256(struct.pack(">I", _within("occurrence", occurrence, 1, 2**31 - 1)) + call).digest()[:16]
+    return Command(b"\x5d" + _lease(item) + digest + push.encoded[1:], _replies.pushed_call, push.adds, group=push.group)
 
 
 def set_pace(queue: Queue, *, rate: int | None = None, per: Duration = 1, max_leased: int | None = None) -> Command[None]:
@@ -303,19 +318,26 @@ def take(queues: Queues, count: int = 1, *, lease: Duration = 30, name: str | No
     return Command(b"\x12" + fields + sized(1, holder), _replies.taken_items)
 
 
-def ack(item: Item | Lease, *, result: bytes | str | None = None) -> Command[bool | None]:
+def ack(item: Item | Lease, *, result: bytes | str | None = None, keep: bool = True) -> Command[bool | None]:
     """Removes a leased item, whose work is done. Like each settlement, it is rejected with LEASE_LOST if it is too late.
 
-    With a `result` of up to 64 KiB, it returns whether that is kept: False without `keep_done`, or if space is short.
+    With a `result` of up to 64 KiB, it returns whether that is kept: False if space is short. A queue without `keep_done` keeps
+    it for a day, or not at all with `keep=False`.
     """
     if result is not None:
-        return Command(b"\x1a" + _lease(item) + sized(4, _result(result)), _replies.changed)
+        head = b"\x5b" + _lease(item) + b"\x01" if keep else b"\x1a" + _lease(item)
+        return Command(head + sized(4, _result(result)), _replies.changed)
     return Command(b"\x0a" + _lease(item), _replies.nothing)
 
 
-def release(item: Item | Lease, *, delay: Duration = 0, reason: str = "", uncounted: bool = False) -> Command[None]:
-    """Gives a leased item back, ready after `delay`. `reason` is stored as its failure; `uncounted` uses up no delivery."""
-    return _give_back(item, _UNCOUNTED if uncounted else _RELEASE, delay, reason)
+def release(
+    item: Item | Lease, *, delay: Duration = 0, reason: str = "", uncounted: bool = False, forget_calls: bool = False
+) -> Command[None]:
+    """Gives a leased item back, ready after `delay`. `reason` is stored as its failure; `uncounted` uses up no delivery.
+
+    With `forget_calls`, the job forgets its calls of `push_remembered`.
+    """
+    return _give_back(item, _UNCOUNTED if uncounted else _RELEASE, delay, reason, forget_calls)
 
 
 def extend(item: Item | Lease, lease: Duration = 30) -> Command[None]:
@@ -344,9 +366,17 @@ def progress(item: Item | Lease, done: int, total: int | None = None, text: str 
 
 
 def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
-    """Executes all of these pushes, pops, takes and settlements or none, and returns their replies."""
-    count = _within("the number of operations in a transaction", len(steps), 1, 1000)
-    encoded = struct.pack(">BH", 0x0E, count) + b"".join([sized(4, step.encoded) for step in steps])
+    """Executes all of these pushes, pops, takes and settlements or none, and returns their replies.
+
+    It takes 10,000 pushes and 1,000 other operations, of 1 MiB in all.
+    """
+    count, opcode = len(steps), 0x0E
+    if not 0 < count <= _MAX_OPERATIONS:
+        pushes, opcode = sum(step.encoded[0] in _PUSHES for step in steps), 0x5A
+        _within("the number of pushes in a transaction", pushes, 0, _MAX_PUSHES)
+        _within("the number of other operations in a transaction", count - pushes, 0, _MAX_OPERATIONS)
+        _within("the number of operations in a transaction", count, 1, _MAX_PUSHES + _MAX_OPERATIONS)
+    encoded = struct.pack(">BH", opcode, count) + b"".join([sized(4, step.encoded) for step in steps])
     _within("the size of a transaction in bytes", len(encoded), 1, _MAX_COMMAND_BYTES)
     return Command(encoded, partial(_decode_each, [step.decode for step in steps]))
 
@@ -474,9 +504,9 @@ def _checkpoint(item: Item | Lease, name: str, value: bytes) -> Command[None]:
     return Command(b"\x3b" + _lease(item) + sized(1, name.encode()) + sized(2, value), _replies.nothing)
 
 
-def _give_back(item: Item | Lease, how: int, delay: Duration, reason: str) -> Command[None]:
+def _give_back(item: Item | Lease, how: int, delay: Duration, reason: str, forget_calls: bool = False) -> Command[None]:
     fields = struct.pack(">BQ", how, _millis("delay", delay)) + sized(2, _cut(reason, 1024))
-    return Command(b"\x13" + _lease(item) + fields, _replies.nothing)
+    return Command((b"\x5e" if forget_calls else b"\x13") + _lease(item) + fields, _replies.nothing)
 
 
 def _telling_death(settlement: Command[None]) -> Command[bool]:

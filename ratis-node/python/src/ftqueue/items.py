@@ -75,6 +75,15 @@ class Pushed(NamedTuple):
     ids: tuple[str, ...] = ()
 
 
+class PushedCall(NamedTuple):
+    """The reply to `push_remembered`. A call that is `skipped` stores nothing, and has the ids of the first call."""
+
+    pushed: Pushed
+    skipped: bool
+    #: Whether the job remembers the call now. If not, a later run pushes again.
+    remembered: bool
+
+
 @dataclass
 class Item:
     """An item under a lease. `id` is the same in each delivery, and `deliveries` includes this one."""

@@ -300,7 +300,7 @@ class Task(Generic[P, R]):
 
         value = self._tasks._hooks.run(call, self._limits, item, invoke)
         try:
-            item.result(_task_bodies.encode_result(self.name, value))
+            item._returned(_task_bodies.encode_result(self.name, value))
         except PermanentFailureError as error:
             if _task_bodies.is_undone(value) or _keeps_results(item):
                 raise

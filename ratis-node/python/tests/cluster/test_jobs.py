@@ -148,7 +148,7 @@ class ResultTest(WithJobs):
             self.assertRegex(items[2].failure.reason, r"^ValueError: a result has at most 65536 .*\n  at handler \(.*\)$")
         self.assertEqual(self.client.size(self.reports), 2)
 
-    def test_a_worker_says_once_that_results_are_not_kept(self):
+    def test_an_explicit_result_is_kept_in_a_queue_that_keeps_no_done_jobs(self):
         for parallel, pushes in ((1, False), (1, True), (3, False)):
 
             def handler(item, pushes=pushes):
@@ -156,9 +156,30 @@ class ResultTest(WithJobs):
                 if pushes:
                     item.push(self.reports, "x")
 
-            with self.assertLogs("ftqueue") as logged:
-                self.client.work(self.queue("a", "b", "c"), handler, count=3, parallel=parallel)
-            self.assertEqual(sum("was not kept" in line for line in logged.output), 1)
+            ids = self.client.push(jobs := self.queue(), "a", "b", "c", ids=True).ids
+            with self.assertNoLogs("ftqueue", "WARNING"):
+                self.client.work(jobs, handler, count=3, parallel=parallel)
+            self.assertEqual([self.client.status(jobs, each).result for each in ids], [b"r"] * 3)
+
+    def test_a_job_pushes_to_10_000_groups(self):
+        def handler(item):
+            for number in range(10_000):
+                item.push(self.reports, "x", group=str(number))
+
+        self.client.work(self.queue("a"), handler, count=1)
+        self.assertEqual(self.client.purge(self.reports), 10_000)
+
+    def test_a_job_remembers_its_calls_until_it_forgets_them(self):
+        def call(item):
+            return self.client.push_remembered(item, b"mail", ftqueue.commands.push(self.reports, "x", ids=True))
+
+        (item,) = self.client.take(jobs := self.queue("a"))
+        first = call(item)
+        self.client.release(item)
+        (item,) = self.client.take(jobs)
+        self.assertEqual((first[1:], call(item)), ((False, True), ((False, -1, first.pushed.ids), True, True)))
+        self.client.release(item, forget_calls=True)
+        self.assertFalse(call(*self.client.take(jobs)).skipped)
 
     def test_the_node_wakes_many_waits_of_the_asyncio_client(self):
         async def handler(item):

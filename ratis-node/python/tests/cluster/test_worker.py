@@ -108,7 +108,7 @@ class WorkerTest(WithNodes):
             (lambda item: item.push("py-missing", "x"), ("delayed", 0, "RejectedError: NO_SUCH_QUEUE")),
             (
                 lambda item: [item.push("q", bytes(600_000)) for _ in "12"],
-                ("delayed", 1, "ValueError: the size of a transaction"),
+                ("delayed", 1, "ValueError: a run holds at most 1 MiB"),
             ),
         ]
         for handler, (state, deliveries, reason) in cases:

@@ -143,7 +143,7 @@ class RefusedJobTest(WithEndlessQueue):
     def test_a_refused_push_result_or_checkpoint(self):
         for opcode, handler in (
             (0x0E, lambda item: item.push("results", "r")),
-            (0x1A, lambda item: item.result("r")),
+            (0x5B, lambda item: item.result("r")),
             (0x3B, lambda item: item.checkpoint("row", 1)),
         ):
             with self.subTest(opcode):

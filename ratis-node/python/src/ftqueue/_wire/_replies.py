@@ -3,7 +3,7 @@
 import struct
 from datetime import datetime, timedelta, timezone
 
-from ..items import Failure, Item, Lease, Pushed, Schedule, ScheduleOptions
+from ..items import Failure, Item, Lease, Pushed, PushedCall, Schedule, ScheduleOptions
 from . import _checkpoints
 from ._codec import Reader
 
@@ -48,6 +48,10 @@ def pushed(reply: bytes) -> Pushed:
         queue_id, first, era = reader.fields(LEASE)
         return Pushed(ready >= 0, ready, tuple(_item_id(queue_id, first + i, era) for i in range(count)))
     return Pushed(ready >= 0, ready)
+
+
+def pushed_call(reply: bytes) -> PushedCall:
+    return PushedCall(pushed(reply[2:]), bool(reply[0]), bool(reply[1]))
 
 
 def taken_items(reply: bytes) -> list[Item]:

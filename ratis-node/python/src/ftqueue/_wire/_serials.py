@@ -73,10 +73,14 @@ def size_of(steps: Sequence[Command[Any]]) -> int:
 
 
 def count_fitting(lists: Sequence[Sequence[Command[Any]]]) -> int:
-    """Returns how many of these lists, from the first, fit into one transaction beside one checkpoint."""
+    """Returns how many of these lists, from the first, fit into one transaction beside one checkpoint.
+
+    Only the first may make it a long one.
+    """
     steps, size = 1, 0
     for at, each in enumerate(lists):
         steps, size = steps + len(each), size + size_of(each)
-        if steps > MOST_STEPS or size > MOST_BYTES:
+        counted = steps if at else 1 + sum(step.encoded[0] not in commands._PUSHES for step in each)
+        if counted > MOST_STEPS or size > MOST_BYTES:
             return at
     return len(lists)

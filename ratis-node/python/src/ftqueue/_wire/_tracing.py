@@ -59,5 +59,10 @@ def fitting(earlier: Sequence[Command[Any]], steps: Sequence[Command[Any]]) -> S
     return merged(steps, most)
 
 
+def untraced(step: Command[Any]) -> Command[Any]:
+    """Returns the form of a command that is sent if its request is too large otherwise."""
+    return (step.plain or step) if isinstance(step, _Traced) else step
+
+
 def _untraced(steps: Sequence[Command[Any]]) -> list[Command[Any]]:
-    return [(step.plain or step) if isinstance(step, _Traced) else step for step in steps]
+    return list(map(untraced, steps))

@@ -9,6 +9,7 @@ from enum import Enum, auto
 from itertools import count
 from typing import Any, NamedTuple
 
+from .._wire._request_size import RequestSize
 from .._wire._serials import is_guard
 from ..commands import Command
 
@@ -28,6 +29,10 @@ class Added:
 
     def __bool__(self) -> bool:
         return False
+
+
+class ReturnValue(bytes):
+    """The result that a task has returned. Unlike one that a handler sets, it is kept only if its queue keeps done jobs."""
 
 
 class Committed(NamedTuple):
@@ -110,6 +115,8 @@ class PendingOutput:
     def __init__(self) -> None:
         self.whole, self.lock = Scope(), threading.RLock()
         self.entries: list[Entry] = []
+        #: Of what each scope owns and does not owe. Emptied when entries change in another way than by `add`.
+        self._sizes: dict[Scope, RequestSize] = {}
         self._with_own_effects: set[threading.Thread] = set()
         self._taken_for_helpers: set[threading.Thread | None] = set()
 
@@ -117,10 +124,25 @@ class PendingOutput:
         return commands_of(self.entries)
 
     def add(self, command: Command[Any]) -> None:
+        """Raises ValueError, and adds nothing, if the request of the caller's scope could not carry the command."""
         with self.lock:
-            self.entries.append(Entry([command], self.current(), None, None if _has_context() else threading.current_thread()))
+            size = self._size_of(scope := self.current())
+            size.add(command)
+            try:
+                size.require_fit(len(scope.value or b""), scope.outer is not None and not scope.step)
+            except ValueError:
+                size.remove_last()
+                raise
+            self.entries.append(Entry([command], scope, None, None if _has_context() else threading.current_thread()))
             if (noted := _noted.get()) is not None:
                 noted.append(self.entries[-1])
+
+    def _size_of(self, scope: Scope) -> RequestSize:
+        if scope not in self._sizes:
+            self._sizes[scope] = RequestSize(
+                commands_of(each for each in self.entries if each.owner is scope and not each.is_owed)
+            )
+        return self._sizes[scope]
 
     @contextmanager
     def noting(self, entries: list[Entry]) -> Iterator[None]:
@@ -143,18 +165,23 @@ class PendingOutput:
                 place -= 1
             owner = self.whole if origin is Origin.EARLIER_RUN else self.current()
             self.entries.insert(place, Entry(committed.commands, owner, committed, is_owed=committed.is_owed))
+            self._sizes.clear()
 
     def set_value(self, value: bytes) -> None:
-        """Raises RuntimeError inside a step."""
+        """Raises RuntimeError inside a step, and ValueError if the result does not fit beside the pushes."""
         scope = self.current()
         if scope.outer and any(each.step for each in scope.chain()):
             raise RuntimeError("a skipped step would lose its result; return the value, and set the result after the step")
+        if self.entries:
+            with self.lock:
+                self._size_of(scope).require_fit(len(value), scope.outer is not None)
         scope.value = value
 
     def remove(self, entries: Iterable[Entry]) -> None:
         with self.lock:
             if gone := set(entries):
                 self.entries = [each for each in self.entries if each not in gone]
+                self._sizes.clear()
 
     def plain_of(self, owners: Sequence[Scope]) -> list[Entry]:
         return [each for each in self.entries if not each.committed and each.owner in owners]
@@ -213,6 +240,7 @@ class PendingOutput:
             for each in self.entries:
                 if each.guessed_for is thread and each.owner.outer and not each.owner.step:
                     each.owner = each.owner.outer
+                    self._sizes.clear()
             return thread not in self._taken_for_helpers
 
     def current(self) -> Scope:

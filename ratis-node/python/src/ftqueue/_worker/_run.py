@@ -33,7 +33,7 @@ from . import _clock
 from ._effects import Effects
 from ._limits import Limits
 from ._messages import Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
-from ._output import Added, Committed, Origin, PendingOutput, Scope, handled
+from ._output import Added, Committed, Origin, PendingOutput, ReturnValue, Scope, handled
 from ._rules import Cause, Decision
 
 T = TypeVar("T")
@@ -323,7 +323,8 @@ class Run:
                 self.unsent.pop(serial, None)
 
     def acknowledgement(self) -> Command[bool | None]:
-        return commands.ack(self.item.lease, result=self.output.whole.value)
+        result = self.output.whole.value
+        return commands.ack(self.item.lease, result=result, keep=not isinstance(result, ReturnValue))
 
     @contextmanager
     def scope(self, step: str | None = None) -> Iterator[Scope]:

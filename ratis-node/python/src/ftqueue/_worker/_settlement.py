@@ -23,6 +23,7 @@ from ._full_groups import FullGroups
 from ._insisting import insist, is_cancelled, is_lost
 from ._last_pushes import Job
 from ._messages import Save
+from ._output import ReturnValue
 from ._rules import Action, Cause, Decision, Phase
 from ._run import Run
 from ._saves import handover
@@ -161,7 +162,8 @@ class Settlement:
     def _note_result(self, run: Run, kept: bool | None) -> None:
         if kept is False and run.output.whole.value != NO_VALUE and not self._told_unkept:
             self._told_unkept = True
-            why = "its queue has no keep_done, or space is short"
+            returned = isinstance(run.output.whole.value, ReturnValue)
+            why = "its queue has no keep_done, or space is short" if returned else "the cluster has no space for done jobs"
             log.warning("the result of item %s was not kept: %s. This is logged once", str(run), why)
 
     async def store(self, run: Run, head: Sequence[Command[Any]], save: Save | None = None) -> Any:

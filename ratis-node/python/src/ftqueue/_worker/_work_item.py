@@ -21,7 +21,10 @@ P = ParamSpec("P")
 
 def _push(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
     def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
-        """Pushes like `Client.push`, together with the enclosing step, the next checkpoint, or else the acknowledgement."""
+        """Pushes like `Client.push`, together with the enclosing step, the next checkpoint, or else the acknowledgement.
+
+        Raises ValueError if that would exceed 10,000 pushes or 1 MiB; the earlier ones stay.
+        """
         kwargs.update(item._run.inherited(kwargs))
         return item._add_push(_tracing.traced(item.attributes, build, *args, **kwargs), kwargs)
 
@@ -66,7 +69,10 @@ class WorkItem(Item):
         return self._run.add(commands.close_batch(name))
 
     def result(self, value: bytes | str) -> Added:
-        """Sets the result that `status` shows, of up to 64 KiB. The last call counts. The queue needs `keep_done`."""
+        """Sets the result that `status` shows, of up to 64 KiB. The last call counts.
+
+        It is kept for the queue's `keep_done`, or else for a day.
+        """
         return self._run.set_result(commands._result(value))
 
     def once(
@@ -110,6 +116,10 @@ class WorkItem(Item):
         if self._run.is_live:
             Steps.of(self._run).progress.add(done, total, text)
         return Added()
+
+    def _returned(self, value: bytes) -> None:
+        """Sets the encoded return value of a task as the result."""
+        self._run.set_result(_output.ReturnValue(value))
 
     def _add_push(self, command: Command[Any], options: Mapping[str, Any]) -> Added:
         added = self._run.add(command)

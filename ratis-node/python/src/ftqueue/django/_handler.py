@@ -123,9 +123,9 @@ class Handler:
             why = PermanentFailureError(f"{type(error).__name__}: {error}; task {name} has run, but its return value is not JSON")
             if kept or _task_bodies.is_undone(value):
                 raise why from None
-            item.result(_values.dropped(name, why))
+            item._returned(_values.dropped(name, why))
         else:
-            item.result(_values.encode_result(name, value, timezone.now() - result.started_at if kept else None))
+            item._returned(_values.encode_result(name, value, timezone.now() - result.started_at if kept else None))
         _results.update(result, _return_value=value)
 
     def _finish(self, result: TaskResult, error: BaseException | None) -> None:

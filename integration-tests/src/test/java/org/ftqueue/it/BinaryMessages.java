@@ -11,6 +11,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.ClusterChange;
@@ -28,6 +29,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.JobCommand.SendOnce;
@@ -121,6 +123,11 @@ final class BinaryMessages {
                 new QueueCommand.ResumeSchedule("s"),
                 new QueueCommand.AcknowledgeWith(NO_LEASE, Item.of("result")),
                 new QueueCommand.AcknowledgeUnkept(NO_LEASE),
+                new QueueCommand.AcknowledgeUnkept(NO_LEASE, true),
+                new QueueCommand.AcknowledgeAndKeep(NO_LEASE, Optional.of(Item.of("result"))),
+                new QueueCommand.GiveBack(NO_LEASE, QueueCommand.GiveBack.How.RELEASE, 5, "later", true),
+                new RememberedPush(
+                        NO_LEASE, new CallDigest(1, 2), new QueueCommand.Push(NO_QUEUE, List.of(Item.of(6)))),
                 new QueueCommand.Push(
                         NO_QUEUE,
                         List.of(Item.of(6)),

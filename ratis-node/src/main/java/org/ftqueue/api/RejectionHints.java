@@ -52,7 +52,7 @@ public final class RejectionHints {
             Pattern.compile("^the new node has (\\d{1,18}) of (\\d{1,18}) bytes of the backlog; ask again$");
     private static final Pattern GRANT = Pattern.compile("(?s)^'(.+)" + LOCKED_OUT + "'\\1' admin$");
     private static final Pattern MOVED_ITEM = Pattern.compile("^item \\S+" + MOVED + "$");
-    private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,3}) of (\\d{1,4}): ");
+    private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,4}) of (\\d{1,5}): ");
     private static final Pattern NEEDS_RIGHT = Pattern.compile(
             "(?s)^'(.{1,255}?)'(?: with key \\S{1,64})? needs the right '(\\w{1,32})' on queue (?:'(.{1,255})'|id (\\d{1,9}))$");
     private static final Pattern NO_QUEUE =

@@ -137,7 +137,7 @@ public final class WorkerConnection {
         }
         byte[] bytes = request.command();
         // A busy Java worker takes its next job in the last step of the transaction that acknowledges a job.
-        int start = TransactionOps.TRANSACTION.begins(bytes) ? startOfLastStep(bytes) : 0;
+        int start = TransactionOps.isTransaction(bytes) ? startOfLastStep(bytes) : 0;
         if (start >= bytes.length || !isOfWorker(bytes[start])) {
             return;
         }

@@ -3,6 +3,7 @@ package org.ftqueue.statemachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -41,6 +42,8 @@ final class PushedQueues {
             transaction.operations().forEach(operation -> collect(operation, queues));
         } else if (command instanceof QueueCommand.PushForIds forIds) {
             collect(forIds.push(), queues);
+        } else if (command instanceof JobCommand.RememberedPush remembered) {
+            collect(remembered.push(), queues);
         } else if (command instanceof SqsCommands.PushJobs push) {
             push.jobs().forEach(job -> collect(job, queues));
         } else if (command instanceof SqsCommands.SqsSend send) {

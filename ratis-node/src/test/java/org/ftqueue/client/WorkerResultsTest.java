@@ -43,9 +43,8 @@ class WorkerResultsTest extends WorkerFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aResultIsKept(boolean pushes) {
+    void aResultIsKeptInAQueueThatKeepsNone(boolean pushes) {
         cluster.tellTimeOfDay();
-        order(QueueCommand.Configure.keepDone(QUEUE, HOUR));
         workWithResults(pushes);
         assertThat(heard).containsExactly("done a", "done b");
         assertThat(cluster.answered(client.status(QUEUE, ItemId.parse("1-1")))
@@ -56,16 +55,14 @@ class WorkerResultsTest extends WorkerFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aResultThatIsNotKeptIsReportedOnce(boolean pushes) {
+    void aResultThatASequencerGroupCannotKeepIsReportedOnce(boolean pushes) {
         workWithResults(pushes);
         assertThat(heard).containsExactly("not kept a: " + KeptResults.DROPPED, "done a", "done b");
     }
 
     @Test
     void aResultThatIsTooLargeIsACountedFailure() {
-        assertThat(failureOf(item -> item.result(new byte[65_537])))
-                .contains("at most 65536 bytes, not 65537")
-                .hasLineCount(1);
+        assertThat(failureOf(item -> item.result(new byte[65_537]))).contains("at most 65536 bytes, not 65537");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.GroupCommand.PauseGroup;
@@ -34,6 +35,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.JobCommand.SendOnce;
@@ -101,6 +103,12 @@ final class RepeatedCommands {
         settling(RepeatedCommands::failure);
         settling(QueueCommand.AcknowledgeUnkept::new);
         settling(RepeatedCommands::checkpoint);
+        settling(lease -> new QueueCommand.AcknowledgeAndKeep(lease, Optional.of(new byte[2_000])));
+        ROUNDS.put(
+                RememberedPush.class,
+                (full, round) -> full.take(JOBS)
+                        .forEach(job -> full.succeeds(new RememberedPush(
+                                job.lease(), new CallDigest(0, round), new QueueCommand.Push(OTHER, List.of(BODY))))));
         plain(round -> new Cancel(JOBS, List.of(ItemId.parse("1-" + (10 * round + 5)))));
         ROUNDS.put(Repair.class, (full, round) -> repair(full));
         ROUNDS.put(RetryFromStart.class, (full, round) -> {

@@ -3,6 +3,7 @@ package org.ftqueue.simulation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import org.ftqueue.api.BatchDefinition;
@@ -45,6 +46,8 @@ final class WaysOut {
             (lease, largest) -> new QueueCommand.Acknowledge(lease),
             (lease, largest) -> new QueueCommand.AcknowledgeWith(lease, Item.of("result")),
             (lease, largest) -> new QueueCommand.AcknowledgeUnkept(lease),
+            (lease, largest) -> new QueueCommand.AcknowledgeAndKeep(lease, Optional.of(Item.of("result"))),
+            (lease, largest) -> new GiveBack(lease, GiveBack.How.RELEASE, 1_000, "later", true),
             (lease, largest) -> new QueueCommand.Transaction(List.of(
                     new QueueCommand.Acknowledge(lease),
                     new QueueCommand.Push(QueueRef.of(largest), List.of(Item.of("ok"))))),

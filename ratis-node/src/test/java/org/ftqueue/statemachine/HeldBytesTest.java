@@ -21,6 +21,7 @@ import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
@@ -30,6 +31,7 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
@@ -90,6 +92,11 @@ class HeldBytesTest {
         all.put("checkpoints", test -> {
             test.lease(1);
             times(200, i -> test.apply(Checkpoint.of(new Lease(1, i, 1), "a", "1".repeat(1_000))));
+        });
+        all.put("remembered calls", test -> {
+            test.lease(1);
+            Push mail = new Push(JOBS, List.of(new byte[0]));
+            times(200 * 30, i -> test.apply(new RememberedPush(new Lease(1, i % 200, 1), new CallDigest(0, i), mail)));
         });
         all.put(
                 "cancelled leases",

@@ -21,6 +21,7 @@ class ProtocolDocumentTest {
     private static final List<String> PACKAGES = List.of(
             "api.",
             "api.QueueCommand$",
+            "api.JobCommand$",
             "api.QueueCommand$Query$",
             "api.QueuedItem$",
             "api.ChatCommand$",
@@ -112,7 +113,7 @@ class ProtocolDocumentTest {
     @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
         int limits = Documented.checkLimits(lines, PACKAGES);
-        assertThat(limits).isEqualTo(82);
+        assertThat(limits).isEqualTo(85);
     }
 
     /** Lengths that stand in the text, not only in the table. */

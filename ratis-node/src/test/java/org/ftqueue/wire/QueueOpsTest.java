@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.api.Level;
@@ -13,6 +14,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.queue.Growth;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.TransactionOps;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,8 +46,23 @@ class QueueOpsTest {
                 .map(Golden::bytes)
                 .toList();
         for (Op<?, ?> op : QueueOps.all()) {
-            assertThat(golden).as("a golden file for %s", op).anyMatch(op::begins);
+            if (!op.equals(TransactionOps.LONG_TRANSACTION)) {
+                assertThat(golden).as("a golden file for %s", op).anyMatch(op::begins);
+            }
         }
+    }
+
+    /** In place of a golden file of 1,001 steps. */
+    @Test
+    void aLongTransactionDiffersOnlyInItsOpcode() {
+        QueueCommand push = GoldenQueueTest.commands().get("command-push");
+        WireWriter expected = new WireWriter().u8(0x5a).u16(1_001);
+        Collections.nCopies(1_001, Golden.bytes("command-push")).forEach(expected::bytes32);
+
+        assertThat(QueueOps.encode(new QueueCommand.Transaction(Collections.nCopies(1_001, push))))
+                .isEqualTo(expected.toByteArray());
+        assertThat(QueueOps.encode(new QueueCommand.Transaction(Collections.nCopies(1_000, push))))
+                .startsWith(0x0e);
     }
 
     /** Replicas of a released version stop at an opcode that they do not know. */
@@ -96,6 +113,7 @@ class QueueOpsTest {
                         "'push' with a delay or a key",
                         "'push' with attributes, a time of day or a time to live",
                         "'push' that answers ids",
+                        "'push' that its job remembers",
                         "'sqs-set-queue'",
                         "'sqs-send'",
                         "'push-jobs'",

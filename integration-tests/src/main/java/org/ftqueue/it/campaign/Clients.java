@@ -78,7 +78,7 @@ final class Clients implements AutoCloseable {
             pausedSchedule.start(creator, plan.seed());
             sqs.start(creator, plan.seed());
             if (plan.workers() > 0) {
-                jobLoad = Optional.of(JobLoad.start(options, creator, jobs, plan.seed()));
+                jobLoad = Optional.of(JobLoad.start(options, creator, jobs, plan.seed(), true));
             }
         }
         SplittableRandom random = new SplittableRandom(plan.seed());

@@ -27,7 +27,7 @@ import org.ftqueue.api.SessionId;
  */
 public record EventLine(int client, long id, long invoked, String operation, Ending ending) {
     private static final Pattern FORM = Pattern.compile("c(?<client>\\d+)#(?<id>\\d+)\\s+(?<invoked>\\d+)\\.\\."
-            + "(?<returned>\\d*)\\s+(?<operation>\\S+(?: \\S+)*?)\\s+=\\s+(?<result>\\S.*?)"
+            + "(?<returned>\\d*)\\s+(?<operation>\\S.*?)\\s+=\\s+(?<result>\\S.*?)"
             + "(?:\\s+@(?<position>\\d+-\\d+))?");
 
     private static final String REFUSED = "refused ";

@@ -308,6 +308,14 @@ public enum Mutant {
                     "StoredItem item = queues.held(lease);",
                     "StoredItem item = queues.read(lease.queueId()).tracked().get(lease.item());")),
 
+    KEEPS_CALLS_AT_CHECKPOINTS(
+            "a job still skips a call after a checkpoint",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch(
+                    "statemachine/queue/command/CheckpointCommands.java",
+                    "!Checkpoints.isReserved(checkpoint.name())",
+                    "false")),
+
     REPAIRS_ANY_FAILURE(
             "a repair does not compare the time of the last failure",
             List.of(FaultKind.KILL_FOLLOWER),

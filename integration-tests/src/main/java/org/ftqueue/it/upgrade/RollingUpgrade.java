@@ -137,7 +137,7 @@ final class RollingUpgrade implements AutoCloseable {
 
     private JobLoad startJobs() {
         try (RecordingClient creator = new RecordingClient(options, recorder)) {
-            return JobLoad.start(options, creator, jobRecorder, seed);
+            return JobLoad.start(options, creator, jobRecorder, seed, Release.PREVIOUS.hasNewestLevel());
         }
     }
 

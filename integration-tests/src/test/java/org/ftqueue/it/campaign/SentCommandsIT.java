@@ -44,7 +44,8 @@ class SentCommandsIT {
                     ManagementOps.SKIP_LOST),
             new Excuse(
                     "No client sends it. A leader that is short of space puts it in the place of an acknowledgement.",
-                    JobOps.ACK_UNKEPT),
+                    JobOps.ACK_UNKEPT,
+                    JobOps.ACK_EVICTED),
             new Excuse(
                     "It needs a database. The bookings and imports of the package once send it through kills.",
                     TransactionOps.SEND_ONCE,

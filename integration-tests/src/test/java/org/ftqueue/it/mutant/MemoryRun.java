@@ -48,6 +48,7 @@ public enum MemoryRun {
             Mutant.KEEPS_LATE_RESULTS,
             Mutant.KEEPS_STALE_CHECKPOINTS,
             Mutant.PUSHES_WITHOUT_CHECKPOINT,
+            Mutant.KEEPS_CALLS_AT_CHECKPOINTS,
             Mutant.REPAIRS_ANY_FAILURE,
             Mutant.FINISHES_CANCELLED_JOBS,
             Mutant.EXCEEDS_TENANT_LEASES,

@@ -55,6 +55,7 @@ public record Symptom(String claim, String reason) {
             case KEEPS_STALE_CHECKPOINTS ->
                 new Symptom("Each checkpoint", "^the checkpoint of a lost lease was accepted");
             case PUSHES_WITHOUT_CHECKPOINT -> new Symptom("Each checkpoint", "has saved a:");
+            case KEEPS_CALLS_AT_CHECKPOINTS -> new Symptom("Each call", "remembers no such call");
             case REPAIRS_ANY_FAILURE -> new Symptom("Each repair", "was seen as");
             case FINISHES_CANCELLED_JOBS -> new Symptom("No job was both", "^cancelled job \\d+ was acknowledged");
             case EXCEEDS_TENANT_LEASES -> new Symptom("Each tenant stayed", "got more than \\d+ leases");

@@ -234,14 +234,16 @@ class JobCommandsIT {
     }
 
     @Test
-    void aResultThatIsNotKeptIsReported() {
+    void anExplicitResultIsKeptInAQueueThatKeepsNone() {
         done("queue create forgets");
         done("queue push forgets a b c");
         String ack =
                 "queue ack forgets " + done("queue take forgets --lease 1h").split("\t", 2)[0] + " --result";
         assertOneLine(2, "at most 65536 bytes", ack, "x".repeat(65_537));
-        assertOneLine(0, "its result is not kept", ack, "x");
-        assertOneLine(0, "its output is not kept", "work forgets --count 2 --keep-output -- cat");
+        done(ack + " first");
+        done("work forgets --count 1 --keep-output -- tr b B");
+        done("work forgets --count 1 --keep-output -- true");
+        assertThat(done("queue items forgets --state done -o json")).containsSubsequence("first", "\"B\"", "\"c\"");
     }
 
     @Test

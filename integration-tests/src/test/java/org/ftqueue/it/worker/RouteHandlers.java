@@ -64,7 +64,7 @@ final class RouteHandlers implements AutoCloseable {
                 job.checkpoints().containsKey("b") ? TestRoute.DONE : save(first ? "'a':1" : "'a':1,'b':2", "[]");
             case "cursor" -> first ? save("'a':1", pushes(3, 1)) : TestRoute.DONE;
             case "floods" -> first ? save("'a':1", pushes(1_500, 1)) : TestRoute.DONE;
-            case "scatters" -> save("'a':1", pushes(1_500, 2));
+            case "scatters" -> first ? save("'a':1", pushes(1_500, 2)) : TestRoute.DONE;
             case "garbles" -> save("'a':one", "[]");
             case "bloats" -> save("'a':'" + "1".repeat(70_000) + "'", "[]");
             case "yields" -> {

@@ -50,7 +50,7 @@ public record Checkpoints(Map<String, String> all) {
     /** Returns the JSON text of each checkpoint and step, without the reserved names. */
     public Map<String, String> values() {
         Map<String, String> values = new LinkedHashMap<>(all);
-        values.keySet().removeIf(name -> name.startsWith(RESERVED));
+        values.keySet().removeIf(Checkpoints::isReserved);
         return Collections.unmodifiableMap(values);
     }
 
@@ -71,6 +71,11 @@ public record Checkpoints(Map<String, String> all) {
         return values().entrySet().stream()
                 .map(each -> JsonScanner.quote(each.getKey()) + ":" + each.getValue())
                 .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    /** Returns whether only FTQueue's libraries store a value with this name. */
+    public static boolean isReserved(String name) {
+        return name.startsWith(RESERVED);
     }
 
     /** Throws {@link IllegalArgumentException} unless a user's checkpoint or step may have this name. */

@@ -1,9 +1,11 @@
 package org.ftqueue.api;
 
+import static org.ftqueue.api.QueueCommand.AcknowledgeWith.MAX_RESULT_BYTES;
 import static org.ftqueue.api.QueueCommand.MAX_BATCH;
 import static org.ftqueue.api.QueueCommand.MAX_BATCH_BYTES;
 import static org.ftqueue.api.QueueCommand.MAX_IDS;
 import static org.ftqueue.api.QueueCommand.Transaction.MAX_OPERATIONS;
+import static org.ftqueue.api.QueueCommand.Transaction.MAX_PUSHES;
 
 import java.util.List;
 import org.ftqueue.api.JobCommand.Repair;
@@ -43,8 +45,7 @@ final class CommandBounds {
 
     static void checkTransaction(List<QueueCommand> operations) {
         if (operations.isEmpty() || operations.size() > MAX_OPERATIONS) {
-            throw new IllegalArgumentException(
-                    "a transaction has 1 to " + MAX_OPERATIONS + " operations, not " + operations.size());
+            checkCounts(operations);
         }
         for (QueueCommand operation : operations) {
             if (!(operation instanceof Push
@@ -60,6 +61,24 @@ final class CommandBounds {
                 throw new IllegalArgumentException(
                         "a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections");
             }
+        }
+    }
+
+    private static void checkCounts(List<QueueCommand> operations) {
+        long pushes = operations.stream()
+                .filter(operation -> operation instanceof Push || operation instanceof PushForIds)
+                .count();
+        long others = operations.size() - pushes;
+        if (operations.isEmpty() || pushes > MAX_PUSHES || others > MAX_OPERATIONS) {
+            throw new IllegalArgumentException("a transaction has at least one operation, and at most " + MAX_PUSHES
+                    + " pushes and " + MAX_OPERATIONS + " others, not " + pushes + " and " + others);
+        }
+    }
+
+    static void checkResult(byte[] result) {
+        if (result.length > MAX_RESULT_BYTES) {
+            throw new IllegalArgumentException("a result has at most " + MAX_RESULT_BYTES + " bytes, not "
+                    + result.length + "; push a larger one to a queue");
         }
     }
 

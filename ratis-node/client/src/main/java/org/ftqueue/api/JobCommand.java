@@ -66,7 +66,7 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
         }
     }
 
-    /** As {@link RetryItems}, and drops the checkpoints and the progress of the items that it retries. */
+    /** As {@link RetryItems}, and drops the checkpoints, the progress and the remembered calls of the items that it retries. */
     record RetryFromStart(QueueRef queue, List<ItemId> ids) implements JobCommand {
 
         /** Most bytes of items with checkpoints, which must all be in the heap. More is {@link Reason#LIMIT_EXCEEDED}. */
@@ -151,9 +151,29 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
      */
     record SendOnce(long serial, int steps, boolean late) implements JobCommand {
         public SendOnce {
-            if (serial < 1 || serial == Long.MAX_VALUE || steps < 0 || steps >= Transaction.MAX_OPERATIONS) {
-                throw new IllegalArgumentException("send-once has a positive serial, and guards 0 to 999 operations");
+            int most = Transaction.MAX_PUSHES + Transaction.MAX_OPERATIONS - 1;
+            if (serial < 1 || serial == Long.MAX_VALUE || steps < 0 || steps > most) {
+                throw new IllegalArgumentException(
+                        "send-once has a positive serial, and guards 0 to " + most + " operations");
             }
+        }
+    }
+
+    /**
+     * A push of a running job, which remembers the call with the ids. If the job remembers an equal call, nothing is stored. Answer: a
+     * {@link PushedCall}. It cannot stand in a transaction.
+     *
+     * <p>It is a plain push if the lease is lost, if it has a unique key, or if the job has no space for the call. The job forgets its
+     * calls at a {@link Checkpoint} of a user, at a {@link GiveBack} that says so, and at a retry from the start.
+     */
+    record RememberedPush(Lease lease, CallDigest call, Push push) implements JobCommand {
+        /** Most calls that one job remembers. */
+        public static final int MAX_CALLS = 2_000;
+
+        public RememberedPush {
+            Objects.requireNonNull(lease, "lease");
+            Objects.requireNonNull(call, "call");
+            Objects.requireNonNull(push, "push");
         }
     }
 }

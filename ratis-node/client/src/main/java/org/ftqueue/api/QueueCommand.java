@@ -141,6 +141,7 @@ public sealed interface QueueCommand {
                     Reject,
                     GiveBack,
                     AcknowledgeWith,
+                    AcknowledgeAndKeep,
                     AcknowledgeUnkept,
                     JobCommand.Checkpoint {
         Lease lease();
@@ -176,7 +177,11 @@ public sealed interface QueueCommand {
      * also open and close batches.
      */
     record Transaction(List<QueueCommand> operations) implements QueueCommand {
+        /** Most operations other than pushes. A cluster below level 9 counts the pushes too. */
         public static final int MAX_OPERATIONS = 1_000;
+
+        /** Most pushes, each with its own queue and options. */
+        public static final int MAX_PUSHES = 10_000;
 
         public Transaction {
             operations = List.copyOf(operations);
@@ -211,8 +216,9 @@ public sealed interface QueueCommand {
      *
      * @param delayMillis after which the item is ready again, if it stays in its queue
      * @param reason      stored as the item's failure; cut to {@link QueuedItem.Failure#MAX_REASON_BYTES}; may be empty
+     * @param forgetsCalls whether the job forgets its {@link JobCommand.RememberedPush}es, as when its handler asks for a later retry
      */
-    record GiveBack(Lease lease, How how, long delayMillis, String reason) implements Settlement {
+    record GiveBack(Lease lease, How how, long delayMillis, String reason, boolean forgetsCalls) implements Settlement {
         /** What the attempt means for the item. */
         public enum How {
             /** It failed; after its last allowed delivery it becomes a dead letter. */
@@ -232,6 +238,16 @@ public sealed interface QueueCommand {
                 throw new IllegalArgumentException("an item is delayed for at most 366 days");
             }
             reason = Utf8.cut(reason, QueuedItem.Failure.MAX_REASON_BYTES);
+        }
+
+        /** One after which the job still remembers its calls. */
+        public GiveBack(Lease lease, How how, long delayMillis, String reason) {
+            this(lease, how, delayMillis, reason, false);
+        }
+
+        /** Returns it with another reason. */
+        public GiveBack because(String other) {
+            return new GiveBack(lease, how, delayMillis, other, forgetsCalls);
         }
     }
 
@@ -491,15 +507,36 @@ public sealed interface QueueCommand {
         public static final int MAX_RESULT_BYTES = 64 << 10;
 
         public AcknowledgeWith {
-            if (result.length > MAX_RESULT_BYTES) {
-                throw new IllegalArgumentException("a result has at most " + MAX_RESULT_BYTES + " bytes, not "
-                        + result.length + "; push a larger one to a queue");
-            }
+            CommandBounds.checkResult(result);
         }
     }
 
-    /** What a leader makes of an {@link AcknowledgeWith} that it has no space for: the item counts as evicted. Answer: 0. */
-    record AcknowledgeUnkept(Lease lease) implements Settlement {}
+    /**
+     * An acknowledgement whose job is kept for {@link #KEPT_MILLIS} if its queue keeps no done items, and otherwise for the time of the
+     * queue. Answer: 1 if the job is kept with its result; 0 if space is short, or in a sequencer group.
+     *
+     * @param result not copied; at most {@link AcknowledgeWith#MAX_RESULT_BYTES}
+     */
+    record AcknowledgeAndKeep(Lease lease, Optional<byte[]> result) implements Settlement {
+        /** A day. */
+        public static final long KEPT_MILLIS = 24 * 60 * 60 * 1000L;
+
+        public AcknowledgeAndKeep {
+            result.ifPresent(CommandBounds::checkResult);
+        }
+    }
+
+    /**
+     * What a leader makes of an acknowledgement whose result it has no space for. Answer: 0.
+     *
+     * @param asked whether it was an {@link AcknowledgeAndKeep}, whose job counts as evicted if its queue keeps none
+     */
+    record AcknowledgeUnkept(Lease lease, boolean asked) implements Settlement {
+        /** In place of an {@link AcknowledgeWith}. */
+        public AcknowledgeUnkept(Lease lease) {
+            this(lease, false);
+        }
+    }
 
     /** Opens a batch, whose follow-up's queue must exist. Answer: 1, or 0 if an equal one exists and stays as it is. */
     record OpenBatch(BatchDefinition batch) implements QueueCommand {}

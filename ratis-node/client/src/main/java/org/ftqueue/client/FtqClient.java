@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.FTQueue;
@@ -19,11 +20,13 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Pushed;
+import org.ftqueue.api.PushedCall;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
@@ -41,6 +44,7 @@ import org.ftqueue.api.UnavailableException;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.queue.CallOps;
 import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
@@ -427,6 +431,15 @@ public final class FtqClient implements AutoCloseable {
     public CompletableFuture<Pushed> pushForIds(QueueRef queue, List<byte[]> items, PushOptions options) {
         pushesInsideOnce.check();
         return call(PushOps.PUSH_FOR_IDS, new QueueCommand.PushForIds(new QueueCommand.Push(queue, items, options)));
+    }
+
+    /**
+     * As {@link #pushForIds}, for the worker that holds this lease. The job remembers the call, and an equal call of a later run stores
+     * nothing. {@link JobCommand.RememberedPush} has the rules.
+     */
+    public CompletableFuture<PushedCall> pushRemembered(Lease lease, CallDigest digest, QueueCommand.Push push) {
+        pushesInsideOnce.check();
+        return call(CallOps.PUSH_REMEMBERED, new JobCommand.RememberedPush(lease, digest, push));
     }
 
     /**

@@ -60,6 +60,7 @@ public final class JobRun {
     private final AtomicReference<@Nullable Throwable> ending = new AtomicReference<>();
 
     private volatile boolean interrupted;
+    private volatile boolean keepsJob;
     private volatile RunPolicy policy = RunPolicy.OF_A_WORKER;
     private volatile @Nullable Part open;
     private volatile BooleanSupplier inFrameworkTransaction = () -> false;
@@ -88,6 +89,18 @@ public final class JobRun {
      * @param owed must reach the cluster whether or not there is such a call
      */
     public record Split(Output replayed, Optional<Output> owed) {}
+
+    /**
+     * What the gate of {@link WorkItem#passResultsThrough} gets.
+     *
+     * @param dropped for a gate that will not run it; from then on it no longer counts towards the limits of the run
+     */
+    public record GatedChange(Runnable change, Runnable dropped) implements Runnable {
+        @Override
+        public void run() {
+            change.run();
+        }
+    }
 
     JobRun(WorkItem item, Requests client, Checkpoints delivered) {
         this.item = item;
@@ -153,6 +166,15 @@ public final class JobRun {
     /** Returns the label of the queue that the job came from. */
     public Label queue() {
         return item.queueLabel();
+    }
+
+    /** Lets the acknowledgement ask that the job is kept, as a result does. */
+    public void keepJob() {
+        keepsJob = true;
+    }
+
+    boolean isKept() {
+        return keepsJob;
     }
 
     public RunPolicy policy() {
@@ -407,7 +429,7 @@ public final class JobRun {
         public Split split(boolean owes, boolean shared) {
             called = true;
             firstOfHooks = output.nextNumber();
-            List<QueueCommand> recorded = MergedPushes.forCheckpoint(output.takeRecorded());
+            List<QueueCommand> recorded = MergedPushes.of(output.takeRecorded());
             List<QueueCommand> staying = recorded.isEmpty() ? List.of() : output.commandsBesideRecording();
             // Such a close must wait for members that only a run can send.
             Map<Boolean, List<QueueCommand>> byWaiting = recorded.stream()
@@ -432,14 +454,12 @@ public final class JobRun {
         }
 
         private boolean fitsWithGuard(List<QueueCommand> commands) {
-            return commands.size() <= MergedPushes.MOST_COMMANDS
-                    && MergedPushes.countFitting(List.of(new Output(commands, Optional.empty(), 1).guarded(false)))
-                            == 1;
+            return MergedPushes.countFitting(List.of(new Output(commands, Optional.empty(), 1).guarded(false))) == 1;
         }
 
         private Output forReplay(List<QueueCommand> commands, List<QueueCommand> earlier) {
-            MergedPushes.requireSendable(item.acknowledgement(MergedPushes.forCheckpoint(
-                    Stream.concat(earlier.stream(), commands.stream()).toList())));
+            MergedPushes.requireSendable(item.acknowledgement(
+                    Stream.concat(earlier.stream(), commands.stream()).toList()));
             return new Output(commands, output.resultSince(before), commands.isEmpty() ? 0 : nextSerial());
         }
 

@@ -284,7 +284,7 @@ final class JobSteps {
                 values.add(new Checkpoint(item.lease(), SentSerials.NAME, sent.toJson()));
             }
             List<QueueCommand> operations = new ArrayList<>(values);
-            operations.addAll(MergedPushes.forCheckpoint(Entry.commandsOf(entries)));
+            operations.addAll(MergedPushes.of(Entry.commandsOf(entries)));
             QueueCommand request = TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(operations));
             MergedPushes.requireSendable(request);
             output.remove(which);

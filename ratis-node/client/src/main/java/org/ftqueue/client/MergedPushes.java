@@ -11,22 +11,28 @@ import org.ftqueue.wire.queue.QueueOps;
 
 /** Fits the commands of a handler into one transaction. Thread-safe. */
 final class MergedPushes {
-    /** A checkpoint and its {@link SentSerials} take the other two operations. */
-    static final int MOST_COMMANDS = Transaction.MAX_OPERATIONS - 2;
+    /** So many commands fit a short transaction beside a checkpoint and its {@link SentSerials}. */
+    static final int MOST_UNMERGED = Transaction.MAX_OPERATIONS - 2;
 
     /** Leaves space for the checkpoint that goes with the commands. */
     private static final int MOST_BYTES = Envelope.MAX_COMMAND_BYTES - (8 << 10);
 
     private MergedPushes() {}
 
-    /** Returns how many of these lists, from the first, fit into one transaction beside one checkpoint. */
+    /** Returns how many of these lists, from the first, fit into one transaction beside one checkpoint. Only the first may make it long. */
     static int countFitting(List<List<QueueCommand>> lists) {
         int operations = 1;
         long bytes = 0;
         for (int i = 0; i < lists.size(); i++) {
             operations += lists.get(i).size();
             bytes += bytesOf(lists.get(i));
-            if (operations > Transaction.MAX_OPERATIONS || bytes > MOST_BYTES) {
+            long counted = i > 0
+                    ? operations
+                    : 1
+                            + lists.get(0).stream()
+                                    .filter(each -> !(each instanceof Push))
+                                    .count();
+            if (counted > Transaction.MAX_OPERATIONS || bytes > MOST_BYTES) {
                 return i;
             }
         }
@@ -40,9 +46,9 @@ final class MergedPushes {
                 .sum();
     }
 
-    /** Returns the commands, with neighbouring pushes of the same queue and options merged if there are too many otherwise. */
+    /** Returns the commands, with neighbouring pushes of the same queue and options merged if they are many. That saves bytes. */
     static List<QueueCommand> of(List<QueueCommand> commands) {
-        if (commands.size() <= MOST_COMMANDS) {
+        if (commands.size() <= MOST_UNMERGED) {
             return commands;
         }
         List<QueueCommand> merged = new ArrayList<>();
@@ -55,15 +61,11 @@ final class MergedPushes {
                 next += guard.steps();
                 continue;
             }
-            if (command instanceof Push first
-                    && first.options().key().isEmpty()
-                    && first.options().unique().isEmpty()) {
+            if (command instanceof Push first) {
                 List<byte[]> items = new ArrayList<>(first.items());
-                while (next < commands.size()
-                        && commands.get(next) instanceof Push more
-                        && more.queue().equals(first.queue())
-                        && more.options().equals(first.options())
-                        && items.size() + more.items().size() <= QueueCommand.MAX_BATCH) {
+                Merge merge = Merge.of(first);
+                while (next < commands.size() && commands.get(next) instanceof Push more && merge.accepts(more)) {
+                    merge = merge.plus(more);
                     items.addAll(more.items());
                     next++;
                 }
@@ -74,14 +76,29 @@ final class MergedPushes {
         return merged;
     }
 
-    /** As {@link #of}; throws {@link IllegalArgumentException} if they are still too many for a checkpoint. */
-    static List<QueueCommand> forCheckpoint(List<QueueCommand> commands) {
-        List<QueueCommand> merged = of(commands);
-        if (merged.size() > MOST_COMMANDS) {
-            throw new IllegalArgumentException("a job stores at most " + MOST_COMMANDS
-                    + " pushes with different queues or options at once, not " + merged.size() + "; save more often");
+    /** Neighbouring pushes that go as one, and how many items and stored bytes they have. */
+    record Merge(Push first, int items, long bytes) {
+        static Merge of(Push push) {
+            return new Merge(push, 0, 0).plus(push);
         }
-        return merged;
+
+        boolean accepts(Push more) {
+            return first.options().key().isEmpty()
+                    && first.options().unique().isEmpty()
+                    && more.queue().equals(first.queue())
+                    && more.options().equals(first.options())
+                    && items + more.items().size() <= QueueCommand.MAX_BATCH
+                    && plus(more).bytes <= QueueCommand.MAX_BATCH_BYTES;
+        }
+
+        Merge plus(Push more) {
+            long all = bytes
+                    + (long) more.items().size() * more.options().attributes().storedBytes();
+            for (byte[] item : more.items()) {
+                all += item.length;
+            }
+            return new Merge(first, items + more.items().size(), all);
+        }
     }
 
     /** Throws {@link IllegalArgumentException} if the request is too large to be sent. */

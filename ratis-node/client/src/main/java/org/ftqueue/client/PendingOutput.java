@@ -1,8 +1,11 @@
 package org.ftqueue.client;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -23,6 +26,12 @@ final class PendingOutput {
     private final Set<Thread> pausedThreads = new HashSet<>();
     private final Set<Thread> withOwnEffects = new HashSet<>();
     private final Set<Thread> takenForHelpers = new HashSet<>();
+    /** Commands that count already, and that a framework's transaction has yet to add or drop. */
+    private final Set<Booking> booked = new LinkedHashSet<>();
+
+    /** By {@link Booking#request}. Emptied when entries change in another way than by {@link #add}. */
+    private final Map<Object, RequestSize> sizes = new HashMap<>();
+
     private final CountDownLatch allPaused = new CountDownLatch(1);
     private @Nullable Thread handlerThread;
     private @Nullable Mark recording;
@@ -77,8 +86,22 @@ final class PendingOutput {
     /** The beginning of a recording, which leaves out the steps that run beside it. */
     record Mark(long added, Optional<byte[]> result, Scope scope, Thread thread) {}
 
+    /** A command that fits the request which will carry it. */
+    static final class Booking {
+        private final QueueCommand command;
+
+        /** Its {@link Scope}, or the {@link Mark} of its recording. */
+        private final Object request;
+
+        private Booking(QueueCommand command, Object request) {
+            this.command = command;
+            this.request = request;
+        }
+    }
+
     /** Forgets everything that is not owed. The caller's thread runs the handler. */
     synchronized void begin() {
+        booked.clear();
         remove(entry -> !entry.isOwed());
         result = Optional.empty();
         handlerThread = Thread.currentThread();
@@ -93,8 +116,58 @@ final class PendingOutput {
         return closed;
     }
 
-    synchronized void add(QueueCommand command) {
-        entries.add(new Entry(added++, List.of(command), scope(), Thread.currentThread(), 0));
+    /** Counts a command until it is added or dropped. Throws {@link IllegalArgumentException} if its request could not carry it. */
+    synchronized Booking book(QueueCommand command) {
+        Scope scope = scope();
+        Object request = recording != null && isRecording(scope) ? recording : scope;
+        RequestSize size = sizeOf(request).plus(command);
+        int resultBytes =
+                request.equals(wholeRun) ? result.map(bytes -> bytes.length).orElse(0) : 0;
+        size.requireFits(resultBytes, request instanceof Mark);
+        sizes.put(request, size);
+        Booking booking = new Booking(command, request);
+        booked.add(booking);
+        return booking;
+    }
+
+    synchronized void add(Booking booking) {
+        booked.remove(booking);
+        Entry entry = new Entry(added++, List.of(booking.command), scope(), Thread.currentThread(), 0);
+        entries.add(entry);
+        if (!requestOf(entry).equals(booking.request)) {
+            sizes.clear();
+        }
+    }
+
+    synchronized void drop(Booking booking) {
+        if (booked.remove(booking)) {
+            sizes.clear();
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} if the acknowledgement could not carry a result of so many bytes. */
+    synchronized void requireSpaceForResult(int bytes) {
+        sizeOf(wholeRun).requireFits(bytes, false);
+    }
+
+    private Object requestOf(Entry entry) {
+        return recording != null && isUncommitted(entry) ? recording : entry.owner;
+    }
+
+    private RequestSize sizeOf(Object request) {
+        RequestSize size = sizes.get(request);
+        if (size != null) {
+            return size;
+        }
+        size = RequestSize.EMPTY;
+        for (QueueCommand command : Entry.commandsOf(
+                entries(entry -> !entry.isOwed() && requestOf(entry).equals(request)))) {
+            size = size.plus(command);
+        }
+        for (Booking booking : booked) {
+            size = booking.request.equals(request) ? size.plus(booking.command) : size;
+        }
+        return size;
     }
 
     synchronized void setResult(byte[] bytes) {
@@ -145,6 +218,7 @@ final class PendingOutput {
 
     synchronized void remove(Predicate<Entry> which) {
         entries.removeIf(which);
+        sizes.clear();
     }
 
     /** Returns an action that drops what this thread adds from now on. */
@@ -308,6 +382,7 @@ final class PendingOutput {
     /** Ends the recording, and adds the commands of its committed effect. */
     synchronized void bind(Mark mark, List<JobRun.Output> committed) {
         recording = null;
+        sizes.clear();
         for (JobRun.Output part : committed) {
             if (!part.commands().isEmpty()) {
                 entries.add(new Entry(added++, part.commands(), mark.scope, mark.thread, part.serial()));

@@ -131,11 +131,12 @@ public final class WorkItem {
 
     /**
      * Adds results in the step that acknowledges this item: both happen or neither does, whatever fails. Nothing is pushed if the
-     * handler throws or the lease is lost. What is pushed for one item has at most 1 MiB. Results without a {@code traceparent}
+     * handler throws or the lease is lost. A run holds up to 10,000 pushes and 1 MiB. Results without a {@code traceparent}
      * attribute inherit the trace context of this item, if it fits.
      *
-     * <p>A {@link #checkpoint} or {@link #step} stores pushes and the commands of batches earlier, up to 1 MiB each time.
+     * <p>A {@link #checkpoint} or {@link #step} stores pushes and the commands of batches earlier, so each can take as many again.
      *
+     * @throws IllegalArgumentException if this push exceeds what the run can hold; the earlier ones stay
      * @throws IllegalStateException if the handler has ended
      */
     public void push(QueueCommand.Push push) {
@@ -144,7 +145,7 @@ public final class WorkItem {
                 .map(group -> new QueueCommand.Push(
                         push.queue(), push.items(), push.options().inGroup(group)))
                 .orElse(push);
-        whileHandling("pushed", () -> run.output().add(grouped));
+        add("pushed", grouped);
     }
 
     /**
@@ -167,7 +168,7 @@ public final class WorkItem {
     public void openBatch(BatchDefinition batch) {
         BatchDefinition grouped =
                 batch.group().or(() -> inherited).map(batch::inGroup).orElse(batch);
-        whileHandling("stored", () -> run.output().add(new QueueCommand.OpenBatch(grouped)));
+        add("stored", new QueueCommand.OpenBatch(grouped));
     }
 
     /**
@@ -176,7 +177,7 @@ public final class WorkItem {
      * @throws IllegalStateException if the handler has ended
      */
     public void closeBatch(Label name) {
-        whileHandling("stored", () -> run.output().add(new QueueCommand.CloseBatch(name)));
+        add("stored", new QueueCommand.CloseBatch(name));
     }
 
     /** Returns whether the acknowledgement adds members to this batch, and would be rejected if the batch were closed before. */
@@ -188,15 +189,18 @@ public final class WorkItem {
     }
 
     /**
-     * Sets the result that {@link FtqClient#status} shows once the item is done, if its queue keeps done items. The last call counts. With
-     * more than 64 KiB the attempt fails.
+     * Sets the result that {@link FtqClient#status} shows once the item is done. A queue that keeps no done items keeps this one for a
+     * day. The last call counts.
      *
      * @param bytes not copied
+     * @throws IllegalArgumentException if it has more than 64 KiB, or exceeds 1 MiB together with the run's pushes
      * @throws IllegalStateException if the handler has ended, or inside a {@link #step}
      */
     public void result(byte[] bytes) {
         run.output().requireNoStep();
-        whileHandling("kept", () -> run.output().setResult(bytes));
+        requireHandling("kept");
+        run.output().requireSpaceForResult(new QueueCommand.AcknowledgeWith(lease, bytes).result().length);
+        passGate("kept", () -> run.output().setResult(bytes), () -> {});
     }
 
     /** As {@link #result(byte[])}, in UTF-8. */
@@ -277,11 +281,20 @@ public final class WorkItem {
         inherited = group();
     }
 
-    private void whileHandling(String verb, Runnable change) {
-        // A caller that is too late hears of it, also if the gate would postpone the change.
+    private void add(String verb, QueueCommand command) {
+        requireHandling(verb);
+        PendingOutput.Booking booking = run.output().book(command);
+        passGate(verb, () -> run.output().add(booking), () -> run.output().drop(booking));
+    }
+
+    /** A caller that is too late hears of it, also if the gate would postpone the change. */
+    private void requireHandling(String verb) {
         changeNow(verb, () -> {});
+    }
+
+    private void passGate(String verb, Runnable change, Runnable dropped) {
         Executor gate = run.bypassesGate() ? Runnable::run : resultGate;
-        gate.execute(() -> changeNow(verb, change));
+        gate.execute(new JobRun.GatedChange(() -> changeNow(verb, change), dropped));
     }
 
     private void changeNow(String verb, Runnable change) {
@@ -306,8 +319,8 @@ public final class WorkItem {
     QueueCommand acknowledgement(List<QueueCommand> commands) {
         Optional<byte[]> result = run.output().result();
         List<QueueCommand> results = MergedPushes.of(commands);
-        QueueCommand acknowledge = result.isPresent()
-                ? new QueueCommand.AcknowledgeWith(lease(), result.get())
+        QueueCommand acknowledge = result.isPresent() || run.isKept()
+                ? new QueueCommand.AcknowledgeAndKeep(lease(), result)
                 : new QueueCommand.Acknowledge(lease());
         return results.isEmpty()
                 ? acknowledge

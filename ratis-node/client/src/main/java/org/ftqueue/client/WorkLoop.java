@@ -473,7 +473,7 @@ final class WorkLoop {
                 || free() < 0
                 || exchanging >= left
                 || open.isEmpty()
-                || operations.size() == Transaction.MAX_OPERATIONS
+                || operations.size() >= Transaction.MAX_OPERATIONS
                 || !level.isOver()) {
             whenAnswered(requests.send(acknowledgement, cluster), answered);
             return;

@@ -151,7 +151,7 @@ final class WorkRequests {
         } else if (isRefused(refusal, Reason.TOO_LARGE) || isRefused(refusal, Reason.NO_SPACE)) {
             reason = "";
         }
-        return new GiveBack(back.lease(), back.how(), back.delayMillis(), reason);
+        return back.because(reason);
     }
 
     /** After any other refusal the lease expires, which has the effect of a release. */

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.JobCommand.Repair;
@@ -50,6 +52,17 @@ class GoldenLongJobsTest {
                         0),
                 "command-send-once",
                 new SendOnce(1042, 2, true),
+                "command-ack-and-keep",
+                new QueueCommand.AcknowledgeAndKeep(LEASE, Optional.of(Item.of("ok"))),
+                "command-ack-evicted",
+                new QueueCommand.AcknowledgeUnkept(LEASE, true),
+                "command-push-remembered",
+                new JobCommand.RememberedPush(
+                        LEASE,
+                        CallDigest.of(Item.of("mail"), 2),
+                        new QueueCommand.Push(QueueRef.of(1), List.of(Item.of(42)))),
+                "command-give-back-forgetting",
+                new QueueCommand.GiveBack(LEASE, QueueCommand.GiveBack.How.RELEASE, 5_000, "boom", true),
                 "command-cancel",
                 new Cancel(queue, ids),
                 "command-retry-from-start",

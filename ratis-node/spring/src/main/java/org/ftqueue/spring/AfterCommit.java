@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.ftqueue.client.JobRun;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -62,7 +63,10 @@ final class AfterCommit implements TransactionSynchronization {
 
     @Override
     public void savepointRollback(Object savepoint) {
-        undone |= !laterSavepoints.contains(savepoint);
+        if (!laterSavepoints.contains(savepoint)) {
+            undone = true;
+            noteDropped();
+        }
     }
 
     /** A service that a listener calls joins the transaction that has ended. Spring calls this for it, and then reports no status. */
@@ -75,8 +79,16 @@ final class AfterCommit implements TransactionSynchronization {
     public void afterCompletion(int status) {
         if (!undone && (status == STATUS_COMMITTED || (status == STATUS_UNKNOWN && committed))) {
             effect.run();
+            return;
         } else if (!undone && status == STATUS_UNKNOWN) {
             LOG.error(subject + " is dropped: it is unknown whether its transaction has committed");
+        }
+        noteDropped();
+    }
+
+    private void noteDropped() {
+        if (effect instanceof JobRun.GatedChange change) {
+            change.dropped().run();
         }
     }
 }

@@ -161,7 +161,7 @@ public class FtqTemplate {
     }
 
     /**
-     * Sets the result of a running job, written as a body is. It is kept only with {@link FtqQueue#keepDone}, and is dropped if this
+     * Sets the result of a running job, written as a body is. It is kept for {@link FtqQueue#keepDone}, or else for a day. It is dropped if this
      * thread's transaction rolls back. Does not block.
      */
     public void setResult(WorkItem item, Object result) {

@@ -37,6 +37,11 @@ final class JobRequests {
                 Lease.parse(request.getLease()), request.getResult().toByteArray());
     }
 
+    static QueueCommand ackAndKeep(AckWithRequest request) {
+        return new QueueCommand.AcknowledgeAndKeep(
+                Lease.parse(request.getLease()), Optional.of(request.getResult().toByteArray()));
+    }
+
     static Query.Status status(GetItemRequest request) {
         return new Query.Status(Requests.queue(request.getQueue()), ItemId.parse(request.getId()));
     }

@@ -69,6 +69,7 @@ final class WorkRequests {
             case GIVE_BACK -> ItemRequests.giveBack(operation.getGiveBack());
             case PUSH_JOBS -> JobRequests.push(operation.getPushJobs());
             case ACK_WITH -> JobRequests.ack(operation.getAckWith());
+            case ACK_AND_KEEP -> JobRequests.ackAndKeep(operation.getAckAndKeep());
             case CHECKPOINT -> LongJobMessages.checkpoint(operation.getCheckpoint());
             case OPERATION_NOT_SET -> throw new IllegalArgumentException("an operation of the transaction is empty");
         };

@@ -73,7 +73,7 @@ final class WorkResponses {
                 result.setStoredBefore(pushed.getStoredBefore()).addAllIds(pushed.getIdsList());
             } else if (operation.hasTakeItems()) {
                 result.addAllTakenItems(ItemResponses.taken(replies.get(i)));
-            } else if (operation.hasAckWith()) {
+            } else if (operation.hasAckWith() || operation.hasAckAndKeep()) {
                 result.setResultKept(QueueReplies.decodeNumber(replies.get(i)) > 0);
             } else if (operation.hasGiveBack()) {
                 result.setGivenBack(ItemResponses.givenBack(replies.get(i)));

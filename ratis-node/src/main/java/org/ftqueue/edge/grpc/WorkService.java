@@ -389,6 +389,14 @@ final class WorkService extends WorkGrpc.WorkImplBase {
     }
 
     @Override
+    public void ackAndKeep(AckWithRequest request, StreamObserver<AckWithResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), JobRequests.ackAndKeep(request)),
+                JobResponses::acknowledged);
+    }
+
+    @Override
     public void getItem(GetItemRequest request, StreamObserver<GetItemResponse> call) {
         waits.read(call, () -> JobRequests.status(request), request.getWaitMillis(), JobResponses::item);
     }

@@ -57,6 +57,7 @@ import org.ftqueue.statemachine.queue.command.Management;
 import org.ftqueue.statemachine.queue.command.Pops;
 import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
+import org.ftqueue.statemachine.queue.command.RememberedPushes;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
 import org.ftqueue.statemachine.queue.command.Takes;
@@ -173,6 +174,7 @@ public final class QueueStateMachine implements StateMachine {
                 deletes.handlers(),
                 deliveries.handlers(),
                 new CheckpointCommands(queues, deliveries).handlers(),
+                new RememberedPushes(queues, handlers).handlers(),
                 new Pops(queues, pushes, cursor).handlers(),
                 new ItemCommands(queues, pushes).handlers(),
                 new GroupCommands(queues, pushes).handlers(),

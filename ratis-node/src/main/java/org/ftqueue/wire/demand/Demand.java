@@ -102,7 +102,7 @@ public record Demand(Kind kind, long mostBytes) {
         }
         long bytes = 0;
         for (QueueCommand step : QueueOps.steps(QueueOps.decodeCommand(command))) {
-            QueueCommand plain = step instanceof QueueCommand.PushForIds forIds ? forIds.push() : step;
+            QueueCommand plain = QueueOps.unwrapped(step);
             if (plain instanceof QueueCommand.Push push) {
                 bytes += fairBytes(push.items().size(), 1);
             } else if (plain instanceof SqsCommands.PushJobs push) {

@@ -5,12 +5,14 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.AcknowledgeAndKeep;
 import org.ftqueue.api.QueueCommand.AcknowledgeUnkept;
 import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.CallOps;
 import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
@@ -26,11 +28,13 @@ public final class FailureReasons {
         byte[] bytes = request.command();
         if (request.machine() != Machine.QUEUE
                 || !(DeliveryOps.GIVE_BACK.begins(bytes)
+                        || CallOps.GIVE_BACK_FORGETTING.begins(bytes)
                         || JobOps.ACK_WITH.begins(bytes)
+                        || JobOps.ACK_AND_KEEP.begins(bytes)
                         || JobOps.CHECKPOINT.begins(bytes)
                         || DeliveryOps.TAKE_ITEMS.begins(bytes)
                         || SqsOps.RECEIVE.begins(bytes)
-                        || TransactionOps.TRANSACTION.begins(bytes))) {
+                        || TransactionOps.isTransaction(bytes))) {
             return request;
         }
         List<QueueCommand> steps;
@@ -42,6 +46,7 @@ public final class FailureReasons {
         if (steps.stream()
                 .noneMatch(step -> step instanceof GiveBack
                         || step instanceof AcknowledgeWith
+                        || step instanceof AcknowledgeAndKeep
                         || step instanceof Checkpoint
                         || step instanceof TakeItems
                         || step instanceof SqsCommands.SqsReceive)) {
@@ -49,12 +54,14 @@ public final class FailureReasons {
         }
         List<QueueCommand> bare = steps.stream().map(FailureReasons::without).toList();
         return request.withCommand(QueueOps.encode(
-                TransactionOps.TRANSACTION.begins(bytes) ? new QueueCommand.Transaction(bare) : bare.get(0)));
+                TransactionOps.isTransaction(bytes) ? new QueueCommand.Transaction(bare) : bare.get(0)));
     }
 
     private static QueueCommand without(QueueCommand step) {
         if (step instanceof AcknowledgeWith ack) {
             return new AcknowledgeUnkept(ack.lease());
+        } else if (step instanceof AcknowledgeAndKeep ack) {
+            return new AcknowledgeUnkept(ack.lease(), true);
         } else if (step instanceof Checkpoint checkpoint && checkpoint.isProgress()) {
             return checkpoint.dropped();
         } else if (step instanceof TakeItems take) {
@@ -68,6 +75,6 @@ public final class FailureReasons {
                     "",
                     receive.halvings());
         }
-        return step instanceof GiveBack back ? new GiveBack(back.lease(), back.how(), back.delayMillis(), "") : step;
+        return step instanceof GiveBack back ? back.because("") : step;
     }
 }

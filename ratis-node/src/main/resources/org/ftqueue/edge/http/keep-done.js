@@ -4,7 +4,7 @@ import { currentPlace } from './address.js';
 import { $, counted, duration, say } from './text.js';
 
 /** Shows the setting of a queue; nothing for null. */
-export const showKeepDone = queue => say($('keep-news'), !queue ? '' : !queue.keepDoneMillis ? 'This queue keeps no done items.'
+export const showKeepDone = queue => say($('keep-news'), !queue ? '' : !queue.keepDoneMillis ? 'This queue keeps no done items, except those with a result, for a day.'
   : `This queue keeps done items for ${duration(queue.keepDoneMillis)}.`
     + (queue.doneEvicted ? ` Evicted early because space was short: ${counted(queue.doneEvicted, 'item')}.` : ''));
 

@@ -105,6 +105,7 @@ class GrpcAccessTest {
             Map.entry("ChangeLimits", "max_queues: 99"),
             Map.entry("KeepDone", "queue { id: 1 } keep_done_millis: 9"),
             Map.entry("AckWith", "lease: '1-0-1'"),
+            Map.entry("AckAndKeep", "lease: '1-0-1'"),
             Map.entry("GetItem", "queue { id: 1 } id: '1-0' wait_millis: 5"),
             Map.entry("PushJobs", "push { queue { id: 1 } items: 'a' } unique: 'k'"),
             Map.entry("AddScheduleWith", "schedule { name: 's' queue: 'jobs' every_millis: 1000 }"),

@@ -374,4 +374,17 @@ class ItemCallsTest {
                 .endsWith("results { given_back { delay_millis: 500 } } results { ids: '2-0' ids: '2-1' }");
         assertThat(answer("ListItems" + JOBS)).contains("state: DELAYED").doesNotContain("deliveries");
     }
+
+    @Test
+    void anExplicitResultIsKeptInAQueueThatKeepsNone() throws Exception {
+        node.withSchedule();
+        answer("PushItems" + JOBS + "items: 'b'");
+        answer("Take queues { id: 1 } count: 2");
+
+        assertThat(answer("AckAndKeep lease: '1-0-1' result: 'first'")).isEqualTo("result_kept: true");
+        assertThat(answer("Transact operations { ack_and_keep { lease: '1-1-1' result: 'second' } }"))
+                .contains("result_kept: true");
+
+        assertThat(answer("GetItem" + JOBS + "id: '1-1'")).contains("second");
+    }
 }

@@ -39,6 +39,7 @@ class AccessModelTest {
                 .contains("SetGroup denied", "UnsetGroup denied", "ListGroups", "ListGroups denied")
                 .contains("AcknowledgeWith denied", "Status", "Status denied")
                 .contains("Checkpoint", "Checkpoint denied", "Cancel", "Cancel denied", "RetryFromStart denied")
+                .contains("RememberedPush", "RememberedPush denied", "AcknowledgeAndKeep denied")
                 .contains("Repair", "Repair denied")
                 .contains("Enable", "Enable NO_ADMIN", "Enable denied", "Grant", "Grant denied")
                 .contains("Revoke", "Revoke NO_SUCH_GRANT", "Revoke NO_ADMIN", "Disable")

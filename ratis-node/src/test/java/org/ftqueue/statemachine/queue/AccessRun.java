@@ -26,6 +26,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
@@ -355,6 +356,9 @@ final class AccessRun {
             return take.queues().stream().allMatch(queue -> has(caller, Right.TAKE, queue));
         } else if (command instanceof QueueCommand.PushForIds push) {
             return may(caller, push.push());
+        } else if (command instanceof RememberedPush push) {
+            return may(caller, push.push())
+                    && has(caller, Right.TAKE, QueueRef.of(push.lease().queueId()));
         } else if (command instanceof QueueCommand.AddSchedule add) {
             QueueRef queue = QueueRef.of(add.schedule().queue());
             return has(caller, Right.MANAGE, queue)

@@ -19,11 +19,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
 import org.ftqueue.Tier;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
@@ -136,6 +138,24 @@ class BadDayTest {
         }
         assertThat(queue.chunks.readBytes.get()).isLessThan(3 * 1_000L * MANY);
         assertThat(queue.waits).isLessThan(MANY / 50 / 4);
+    }
+
+    @Test
+    void aRetryWithRememberedCallsTakesNoMore() {
+        push(MANY, 100, i -> PushOptions.NONE);
+        queue.apply(Rig.create("mail"));
+        QueueCommand.Push mail = new QueueCommand.Push(QueueRef.of(Label.of("mail")), List.of(new byte[0]));
+        for (List<LeasedItem> items = queue.take(500); !items.isEmpty(); items = queue.take(500)) {
+            for (LeasedItem item : items) {
+                for (int call = random.nextInt(5); call >= 0; call--) {
+                    queue.apply(new RememberedPush(item.lease(), new CallDigest(0, call), mail));
+                }
+            }
+            settle(items, this::failure);
+        }
+        queue.apply(new QueueCommand.Destroy(mail.queue(), false));
+
+        assertThat(heapOfEach()).isLessThanOrEqualTo(48);
     }
 
     @Test

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Repair;
@@ -50,13 +49,17 @@ record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
                 states.add(Optional.of(item.state));
                 if (item.state == ItemState.DELAYED) {
                     item.expiresNanos = NEVER;
-                    item.saved = fromStart ? Checkpoints.NONE : item.saved;
+                    if (fromStart) {
+                        item.startOver();
+                    }
                     state.makeReady(item);
                     state.noteWaits();
                 }
                 continue;
             }
-            item.saved = fromStart ? Checkpoints.NONE : item.saved;
+            if (fromStart) {
+                item.startOver();
+            }
             ModelQueue origin = state.find(QueueRef.of(item.origin.orElse(queue.label)));
             if (origin == null || !state.fitsMoved(origin, List.of(item))) {
                 undo.run();
@@ -133,7 +136,7 @@ record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
         queue.cancelled++;
         item.cancelled = true;
         item.holder = Optional.empty();
-        item.saved = Checkpoints.NONE;
+        item.startOver();
         if (queue.settings.keepDoneMillis() > 0) {
             queue.done.add(new ModelDone.Done(item, state.nowMillis(), state.dayMillis, Optional.empty()));
         }

@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
@@ -75,6 +76,9 @@ final class ModelItem {
     int batch;
 
     Checkpoints saved = Checkpoints.NONE;
+    /** The first id of each call that it remembers. Replaced, never changed. */
+    Map<CallDigest, ItemId> calls = Map.of();
+
     boolean cancelled;
 
     ModelItem(ItemId id, byte[] body, Attributes attributes, long pushedAtMillis) {
@@ -90,7 +94,15 @@ final class ModelItem {
     }
 
     long bytes() {
-        return saved.all().isEmpty() ? bytes : bytes + 10 + bytesOf(saved.all());
+        long fields =
+                (saved.all().isEmpty() ? 0 : 3 + bytesOf(saved.all())) + (calls.isEmpty() ? 0 : 3 + 32L * calls.size());
+        return fields == 0 ? bytes : bytes + 7 + fields;
+    }
+
+    /** Drops its checkpoints and its calls. */
+    void startOver() {
+        saved = Checkpoints.NONE;
+        calls = Map.of();
     }
 
     static int bytesOf(Map<String, String> checkpoints) {
@@ -109,6 +121,7 @@ final class ModelItem {
             return QueueModel.Expected.refusal(Reason.TOO_LARGE);
         }
         saved = after;
+        calls = checkpoint.name().startsWith("ftq.") ? calls : Map.of();
         undeliveredExpiresNanos = checkpoint.isProgress() ? undeliveredExpiresNanos : NEVER;
         return QueueModel.Expected.number(1);
     }
@@ -121,6 +134,7 @@ final class ModelItem {
         moved.scheduled = scheduled;
         moved.batch = batch;
         moved.saved = saved;
+        moved.calls = calls;
         return moved;
     }
 

@@ -216,4 +216,9 @@ final class ModelQueue {
         copy.turns.copyFrom(turns);
         return copy;
     }
+
+    /** Returns how long its done items are kept. Without a setting, those are the jobs that have asked for it. */
+    long keptMillis() {
+        return settings.keepDoneMillis() == 0 ? 86_400_000 : settings.keepDoneMillis();
+    }
 }

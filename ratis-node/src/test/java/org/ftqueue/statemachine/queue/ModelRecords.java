@@ -117,7 +117,7 @@ final class ModelRecords {
     /** Returns the done items whose time is not over. A search also finds the text of a result. */
     List<ModelDone.Done> listDone(ModelQueue queue, ItemFilter filter) {
         return queue.done
-                .since(state.nowMillis() - queue.settings.keepDoneMillis())
+                .since(state.nowMillis() - queue.keptMillis())
                 .filter(done -> passes(
                         isInResult(filter.match(), done) ? filter.matching("") : filter, done.item(), ItemState.DONE))
                 .toList();

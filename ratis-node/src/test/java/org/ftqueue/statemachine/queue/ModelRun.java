@@ -23,11 +23,13 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.PushedCall;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
@@ -44,6 +46,7 @@ import org.ftqueue.statemachine.queue.state.NumberJump;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.CallOps;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
@@ -162,6 +165,9 @@ final class ModelRun {
                     .forEach(id -> seen.add(push.push().options().replace() ? "replaced" : "duplicate"));
         } else if (step instanceof QueueCommand.PushForIds) {
             assertThat(ItemCodec.decodePushed(reply).ids()).as(about(step)).allMatch(givenIds::add);
+        } else if (step instanceof RememberedPush) {
+            PushedCall call = CallOps.PUSH_REMEMBERED.decodeReply(reply);
+            seen.add(call.skipped() ? "call skipped" : call.remembered() ? "call remembered" : "call only pushed");
         } else if (step instanceof Repair repair) {
             ItemOps.REPAIR.decodeReply(reply).forEach(verdict -> seen.add(repair.action() + " " + verdict));
         } else if (step instanceof QueueCommand.DeleteItems

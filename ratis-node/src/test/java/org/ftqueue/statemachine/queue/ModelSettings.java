@@ -48,7 +48,7 @@ record ModelSettings(ModelState state) {
                 change.keepDoneMillis().orElse(old.keepDoneMillis()),
                 old.fairness(),
                 change.skipDead().orElse(old.skipDead()));
-        queue.done.expire(queue.settings.keepDoneMillis(), state.nowMillis());
+        queue.done.expire(change.keepDoneMillis().orElse(queue.keptMillis()), state.nowMillis());
         queue.fill(state.nowNanos);
         queue.tokenNanos = queue.settings.rate().limits()
                 ? Math.max(queue.tokenNanos, -queue.spacingNanos())

@@ -15,7 +15,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
-import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemId;
@@ -194,19 +193,25 @@ final class ModelState {
     boolean acknowledge(ModelQueue queue, ModelItem item, QueueCommand.Settlement how) {
         consume(queue, List.of(item));
         queue.acknowledged += counted();
-        if (queue.settings.keepDoneMillis() == 0) {
+        if (queue.settings.keepDoneMillis() == 0
+                && !(how instanceof QueueCommand.AcknowledgeAndKeep && dayMillis > 0)) {
+            if (how instanceof QueueCommand.AcknowledgeUnkept unkept && unkept.asked()) {
+                queue.done.countUnkept();
+            }
             return false;
         } else if (how instanceof QueueCommand.AcknowledgeUnkept && !level.isAtLeast(Level.FIFTH)) {
             queue.done.countUnkept();
             return false;
         }
         item.holder = Optional.empty();
-        item.saved = Checkpoints.NONE;
+        item.startOver();
         queue.done.add(new ModelDone.Done(
                 item,
                 nowMillis(),
                 dayMillis,
-                how instanceof QueueCommand.AcknowledgeWith with ? Optional.of(with.result()) : Optional.empty()));
+                how instanceof QueueCommand.AcknowledgeWith with
+                        ? Optional.of(with.result())
+                        : how instanceof QueueCommand.AcknowledgeAndKeep keep ? keep.result() : Optional.empty()));
         return !(how instanceof QueueCommand.AcknowledgeUnkept);
     }
 
@@ -234,7 +239,7 @@ final class ModelState {
 
     void timePasses(long stampNanos, long leaderMillis, boolean holdersLostAccess) {
         nowNanos = stampNanos;
-        queues.values().forEach(queue -> queue.done.timePasses(queue.settings.keepDoneMillis(), nowMillis()));
+        queues.values().forEach(queue -> queue.done.timePasses(queue.keptMillis(), nowMillis()));
         long standstillMillis = level.isAtLeast(Level.FOURTH) ? MINUTE_MILLIS : 60 * MINUTE_MILLIS;
         if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > standstillMillis)) {
             dayMillis = leaderMillis;

@@ -4,6 +4,7 @@ import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
@@ -61,6 +63,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.CallOps;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -176,6 +179,7 @@ public final class QueueModel {
     static boolean acknowledges(QueueCommand step) {
         return step instanceof Acknowledge
                 || step instanceof QueueCommand.AcknowledgeWith
+                || step instanceof QueueCommand.AcknowledgeAndKeep
                 || step instanceof QueueCommand.AcknowledgeUnkept;
     }
 
@@ -199,6 +203,8 @@ public final class QueueModel {
             return on(push.queue(), queue -> push(queue, push, false));
         } else if (command instanceof PushForIds push) {
             return on(push.push().queue(), queue -> push(queue, push.push(), true));
+        } else if (command instanceof RememberedPush push) {
+            return remembered(push);
         } else if (command instanceof Pop pop) {
             return on(pop.queue(), queue -> pop(queue, pop));
         } else if (command instanceof Take take) {
@@ -382,6 +388,29 @@ public final class QueueModel {
         return pushed(queue.ready().size(), added, forIds);
     }
 
+    private Expected remembered(RememberedPush call) {
+        Push push = call.push();
+        ModelItem job = held(call.lease())
+                .filter(any -> push.options().unique().isEmpty())
+                .orElse(null);
+        if (job != null && job.calls.containsKey(call.call())) {
+            byte[] first = ItemCodec.pushed(
+                    -1, Optional.of(job.calls.get(call.call())), push.items().size());
+            return Expected.reply(CallOps.reply(true, true, first));
+        }
+        Expected pushed = on(push.queue(), queue -> push(queue, push, true));
+        if (pushed.reason() != null) {
+            return pushed;
+        }
+        List<ItemId> ids = ItemCodec.decodePushed(pushed.reply()).ids();
+        boolean remembers = job != null && !ids.isEmpty() && job.calls.size() < 2_000;
+        if (remembers) {
+            job.calls = new HashMap<>(job.calls);
+            job.calls.put(call.call(), ids.get(0));
+        }
+        return Expected.reply(CallOps.reply(false, remembers, pushed.reply()));
+    }
+
     private Expected merge(
             ModelQueue queue, ModelItem waiting, ModelItem duplicate, PushOptions options, boolean forIds) {
         Optional<Label> itsBatch = records.batchOf(waiting);
@@ -543,6 +572,7 @@ public final class QueueModel {
     }
 
     private GivenBack giveBack(ModelQueue queue, ModelItem item, GiveBack back) {
+        item.calls = back.forgetsCalls() ? Map.of() : item.calls;
         // An expired lease has been counted.
         queue.failed += back.how() != GiveBack.How.UNCOUNTED && item.state == ItemState.LEASED ? state.counted() : 0;
         if (back.how() == GiveBack.How.REJECT) {

@@ -110,6 +110,7 @@ class QueueModelTest {
                         "RetryFromStart dead")
                 .contains("RETRY CHANGED", "RETRY_FROM_START CHANGED", "DELETE_DEAD CHANGED", "DELETE_RETRYING CHANGED")
                 .contains("RETRY GONE", "RETRY FAILED_AGAIN", "RETRY OTHER_STATE")
+                .contains("call skipped", "call remembered", "call only pushed", "AcknowledgeAndKeep")
                 .contains("conversion goes on", "conversion ended")
                 .contains("dropped", "dead letters of others", "Items retrying")
                 .contains("AcknowledgeWith", "AcknowledgeUnkept", "Items with a result", "evicted", "backlog opcode 9")
@@ -278,6 +279,17 @@ class QueueModelTest {
         run.read(groups);
         run.nextEntry(true, false);
         run.read(groups);
+        run.listEverything();
+    }
+
+    @Test
+    void itDoesSoForALongTransaction() throws IOException {
+        ModelRun run = scripted(new TreeSet<>());
+        run.apply(new QueueCommand.Create(Label.of("jobs")));
+        run.apply(new QueueCommand.Transaction(IntStream.range(0, 1_100)
+                .<QueueCommand>mapToObj(number -> new QueueCommand.PushForIds(JobScenario.pushing(
+                        "a", PushOptions.NONE.delayedBy(number % 3).uniqueBy(Label.of(number % 50)))))
+                .toList()));
         run.listEverything();
     }
 

@@ -10,12 +10,14 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
@@ -56,6 +58,7 @@ public final class RandomCommands {
 
     private final Random random;
     private int scheduleCommands;
+    private int jobCommands;
     private String lastAdded = "s0";
     private final int labels;
     private final RandomJobs jobs;
@@ -183,7 +186,33 @@ public final class RandomCommands {
         if (level.isAtLeast(Level.EIGHTH)) {
             command = sometimesPausing(command);
         }
+        if (level.isAtLeast(Level.NINTH)) {
+            command = sometimesOfRunningJob(command);
+        }
         return level.isAtLeast(Level.SEVENTH) ? sometimesSingle(command) : command;
+    }
+
+    /** Makes every second push with ids a remembered one, and varies settlements likewise. It draws nothing. */
+    private QueueCommand sometimesOfRunningJob(QueueCommand command) {
+        int turn = jobCommands++;
+        if (command instanceof QueueCommand.Transaction all) {
+            return new QueueCommand.Transaction(all.operations().stream()
+                    .map(step -> step instanceof QueueCommand.Settlement ? sometimesOfRunningJob(step) : step)
+                    .toList());
+        } else if (turn % 2 == 0) {
+            return command;
+        } else if (command instanceof QueueCommand.PushForIds push) {
+            Lease lease = leases.isEmpty() ? new Lease(1, 0, 1) : leases.get(leases.size() - 1);
+            return new RememberedPush(lease, new CallDigest(0, turn % 4), push.push());
+        } else if (command instanceof QueueCommand.AcknowledgeWith ack) {
+            return new QueueCommand.AcknowledgeAndKeep(
+                    ack.lease(), Optional.of(ack.result()).filter(any -> turn % 3 > 0));
+        } else if (command instanceof QueueCommand.AcknowledgeUnkept ack) {
+            return new QueueCommand.AcknowledgeUnkept(ack.lease(), true);
+        }
+        return command instanceof GiveBack back
+                ? new GiveBack(back.lease(), back.how(), back.delayMillis(), back.reason(), true)
+                : command;
     }
 
     /** Turns some commands on schedules into a pause or a resume. It draws nothing, so a seed's other commands stay. */

@@ -224,7 +224,7 @@ final class RandomJobs {
     /** Returns the pushes among the steps of a command. */
     static Stream<QueueCommand.Push> pushesIn(QueueCommand command) {
         return QueueOps.steps(command).stream()
-                .map(step -> step instanceof QueueCommand.PushForIds forIds ? forIds.push() : step)
+                .map(QueueOps::unwrapped)
                 .filter(QueueCommand.Push.class::isInstance)
                 .map(QueueCommand.Push.class::cast);
     }

@@ -231,7 +231,7 @@ public final class InMemoryFtq implements AutoCloseable {
         return list(queue, ItemFilter.ALL.in(ItemState.DEAD));
     }
 
-    /** Returns the acknowledged items that a queue keeps, with their results. Throws {@link IllegalStateException} without {@link #keepDone}. */
+    /** Returns the acknowledged items that a queue keeps, with their results. Throws {@link IllegalStateException} if it has none and no {@link #keepDone}. */
     public List<QueuedItem> done(String queue) {
         return kept(queue).stream().filter(item -> !item.cancelled()).toList();
     }
@@ -242,11 +242,17 @@ public final class InMemoryFtq implements AutoCloseable {
     }
 
     private List<QueuedItem> kept(String queue) {
-        if (client().details(QueueRef.of(Label.of(queue))).join().settings().keepDoneMillis() == 0) {
+        List<QueuedItem> kept = list(queue, ItemFilter.ALL.in(ItemState.DONE));
+        if (kept.isEmpty()
+                && client().details(QueueRef.of(Label.of(queue)))
+                                .join()
+                                .settings()
+                                .keepDoneMillis()
+                        == 0) {
             throw new IllegalStateException(
                     "queue '" + queue + "' keeps no done items; call keepDone before its jobs run");
         }
-        return list(queue, ItemFilter.ALL.in(ItemState.DONE));
+        return kept;
     }
 
     /** Returns the results of {@link #done} as UTF-8. Items without a result are left out. */

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
 import org.ftqueue.it.check.EventLine;
@@ -66,6 +67,9 @@ final class Job {
 
     /** Its checkpoints and its progress, by name. */
     final Map<String, Integer> saved = new HashMap<>();
+    /** The id that each of its remembered calls has pushed, by the name of the call. */
+    final Map<String, ItemId> calls = new HashMap<>();
+
     /** The last lease that was given. */
     Optional<Lease> lease = Optional.empty();
 

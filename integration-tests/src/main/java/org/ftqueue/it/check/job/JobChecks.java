@@ -34,6 +34,7 @@ public final class JobChecks {
         claims.add(new OneTenantClaim(model));
         claims.add(new ConversionClaim(model));
         claims.add(new CheckpointClaim(model));
+        claims.add(new CallClaim(model, !stalls.isEmpty()));
         claims.add(new CancellationClaim(model));
         claims.add(new RepairClaim(model));
     }

@@ -143,6 +143,7 @@ final class JobModel {
         } else if (operation instanceof RetryFromStart retry) {
             restarted(event, retry).forEach(job -> {
                 job.saved.clear();
+                job.calls.clear();
                 change(job, State.READY);
             });
         } else if (operation instanceof JobOperation.RepairJob repair) {
@@ -151,6 +152,8 @@ final class JobModel {
                 byValue.put(job.value, job);
                 change(job, State.READY);
             });
+        } else if (operation instanceof JobOperation.Call call) {
+            called(call, (Result.Fields) event.answer().result());
         } else if (operation instanceof Cancel cancel) {
             named(cancel).filter(job -> job.state.isInQueue()).forEach(job -> {
                 job.tenant.queue.cancelled++;
@@ -222,6 +225,20 @@ final class JobModel {
         }
     }
 
+    private void called(JobOperation.Call call, Result.Fields answer) {
+        if (CallClaim.says(answer, "skipped")) {
+            return;
+        }
+        ItemId id = ItemId.parse(answer.get("id").orElseThrow());
+        Job pushed = new Job(queue(call.lease().queueId()).tenant(Optional.empty()), call.value());
+        byValue.put(pushed.value, pushed);
+        byId.put(id, pushed);
+        change(pushed, State.READY);
+        if (CallClaim.says(answer, "remembered")) {
+            job(call.lease()).orElseThrow().calls.put(call.name(), id);
+        }
+    }
+
     private void merge(Push push, Job waiting) {
         byValue.put(push.values().get(0), waiting);
         if (push.job().replace()) {
@@ -235,11 +252,20 @@ final class JobModel {
             job.result = acknowledge.result().filter(result -> event.number() == 1);
             job.tenant.queue.acknowledged++;
             end(event, job, State.ACKNOWLEDGED);
+            if (acknowledge.keeps() && job.tenant.queue.keepDoneMillis == 0) {
+                job.keptUntilNanos += TimeUnit.DAYS.toNanos(1);
+            }
         } else if (settlement instanceof Checkpoint checkpoint) {
+            if (!checkpoint.isProgress()) {
+                job.calls.clear();
+            }
             if (!checkpoint.isProgress() || event.number() == 1) {
                 job.saved.put(checkpoint.name(), checkpoint.value());
             }
         } else if (settlement instanceof Release release) {
+            if (release.form() == WorkOperation.Form.FORGETTING) {
+                job.calls.clear();
+            }
             change(job, release.delayMillis() > 0 ? State.DELAYED : State.READY);
         } else if (settlement instanceof Extend extend) {
             job.leasedUntilNanos = event.invoked() + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis());

@@ -2,6 +2,7 @@ package org.ftqueue.it.check.work;
 
 import java.util.Optional;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.SeenJob;
 
@@ -107,6 +108,17 @@ public sealed interface JobOperation extends WorkOperation {
         @Override
         public String toString() {
             return "repair " + queue + " " + seen + " " + value;
+        }
+    }
+
+    /**
+     * Pushes a new value to the queue of a lease, as a call with this name that the job remembers. Answers {@code id}, {@code skipped} and
+     * {@code remembered}.
+     */
+    record Call(Lease lease, String name, int value) implements JobOperation {
+        @Override
+        public String toString() {
+            return "call " + lease + " " + name + " " + value;
         }
     }
 

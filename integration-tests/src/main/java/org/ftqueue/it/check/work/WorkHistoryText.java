@@ -126,8 +126,11 @@ public final class WorkHistoryText {
     private static WorkOperation operation(String text) {
         String[] words = text.split(" ");
         boolean forIds = text.endsWith(" ids");
-        Form form =
-                text.endsWith(" uncounted") ? Form.UNCOUNTED : text.endsWith(" reason") ? Form.WITH_REASON : Form.PLAIN;
+        Form form = text.endsWith(" uncounted")
+                ? Form.UNCOUNTED
+                : text.endsWith(" reason")
+                        ? Form.WITH_REASON
+                        : text.endsWith(" forgetting") ? Form.FORGETTING : Form.PLAIN;
         return switch (words[0]) {
             case "push" ->
                 new Push(
@@ -141,7 +144,8 @@ public final class WorkHistoryText {
             case "take" ->
                 new Take(EventLine.numbers(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3]), forIds);
             case "ack" ->
-                new Acknowledge(Lease.parse(words[1]), option(words, "result").map(Integer::valueOf));
+                new Acknowledge(
+                        Lease.parse(words[1]), option(words, "result").map(Integer::valueOf), text.endsWith(" keep"));
             case "release" -> new Release(Lease.parse(words[1]), Long.parseLong(words[2]), form);
             case "extend" -> new Extend(Lease.parse(words[1]), Long.parseLong(words[2]));
             case "reject" -> new Reject(Lease.parse(words[1]), form);
@@ -176,6 +180,7 @@ public final class WorkHistoryText {
                         option(words, "batch"),
                         option(words, "group"));
             case "checkpoint" -> new Checkpoint(Lease.parse(words[1]), words[2], number.applyAsInt(3));
+            case "call" -> new JobOperation.Call(Lease.parse(words[1]), words[2], number.applyAsInt(3));
             case "cancel" -> new Cancel(number.applyAsInt(1), EventLine.ids(words[2]));
             case "restart" -> new RetryFromStart(number.applyAsInt(1), EventLine.ids(words[2]));
             case "repair" ->

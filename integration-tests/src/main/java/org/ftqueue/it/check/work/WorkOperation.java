@@ -93,15 +93,24 @@ public sealed interface WorkOperation
         Lease lease();
     }
 
-    /** @param result from level 4 on; with one, it answers 1 if the result is kept, and so does its transaction */
-    record Acknowledge(Lease lease, Optional<Integer> result) implements Settlement {
+    /**
+     * Finishes an item.
+     *
+     * @param result from level 4 on; with one, it answers 1 if the result is kept, and so does its transaction
+     * @param keeps  from level 9 on: whether it asks that the item is kept with its result
+     */
+    record Acknowledge(Lease lease, Optional<Integer> result, boolean keeps) implements Settlement {
+        public Acknowledge(Lease lease, Optional<Integer> result) {
+            this(lease, result, false);
+        }
+
         public Acknowledge(Lease lease) {
             this(lease, Optional.empty());
         }
 
         @Override
         public String toString() {
-            return "ack " + lease + result.map(value -> " result " + value).orElse("");
+            return "ack " + lease + result.map(value -> " result " + value).orElse("") + (keeps ? " keep" : "");
         }
     }
 
@@ -110,7 +119,9 @@ public sealed interface WorkOperation
         PLAIN(""),
         WITH_REASON(" reason"),
         /** Only of a release. */
-        UNCOUNTED(" uncounted");
+        UNCOUNTED(" uncounted"),
+        /** Only of a release, from level 9 on: the job forgets its calls. */
+        FORGETTING(" forgetting");
 
         private final String suffix;
 

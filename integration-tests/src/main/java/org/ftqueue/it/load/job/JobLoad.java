@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.ftqueue.api.ItemId;
@@ -31,8 +32,15 @@ public final class JobLoad implements AutoCloseable {
     private Optional<UserThreads> threads = Optional.empty();
     private boolean finished;
 
-    /** Creates the queues, and runs the first half of each script. */
-    JobLoad(Supplier<FtqClient> connections, ToIntFunction<String> creator, WorkRecorder recorder) {
+    /** The queue of the {@link CallingWorker}; empty if the cluster begins below the newest level. */
+    private final OptionalInt calls;
+
+    /** Creates the queues, and runs the first half of each script that the cluster's level allows. */
+    JobLoad(
+            Supplier<FtqClient> connections,
+            ToIntFunction<String> creator,
+            WorkRecorder recorder,
+            boolean newestLevel) {
         this.connections = connections;
         this.recorder = recorder;
         this.client = new JobClient(connections.get(), recorder);
@@ -41,6 +49,10 @@ public final class JobLoad implements AutoCloseable {
         scripts.add(new StandingTenants(client, queues));
         scripts.add(new StandingLongJobs(client, queues));
         scripts.forEach(Script::beforeFaults);
+        Script standingCalls = new StandingCalls(client, creator.applyAsInt("jobs.standing-calls"));
+        scripts.add(standingCalls);
+        this.calls = newestLevel ? OptionalInt.of(creator.applyAsInt("jobs.calls")) : OptionalInt.empty();
+        calls.ifPresent(any -> standingCalls.beforeFaults());
         Conversions.begin(client, queues);
     }
 
@@ -48,9 +60,11 @@ public final class JobLoad implements AutoCloseable {
      * Creates the queues and starts the clients.
      *
      * @param recorder gets no events of other loads
+     * @param newestLevel false if the cluster's level is raised only before {@link #finish}
      */
-    public static JobLoad start(ClientOptions options, RecordingClient creator, WorkRecorder recorder, long seed) {
-        JobLoad load = new JobLoad(() -> FtqClient.connect(options), creator::create, recorder);
+    public static JobLoad start(
+            ClientOptions options, RecordingClient creator, WorkRecorder recorder, long seed, boolean newestLevel) {
+        JobLoad load = new JobLoad(() -> FtqClient.connect(options), creator::create, recorder, newestLevel);
         load.threads = Optional.of(new UserThreads(load.newUsers(WAIT), seed));
         return load;
     }
@@ -67,6 +81,7 @@ public final class JobLoad implements AutoCloseable {
                 new JobWorker(clients.get(), queues, ids, wait),
                 new JobOperator(clients.get(), queues, ids, batches)));
         users.add(new Conversions(clients.get(), queues));
+        calls.ifPresent(queue -> users.add(new CallingWorker(clients.get(), queue)));
         return users;
     }
 

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.GroupCommand.PauseGroup;
@@ -22,6 +23,7 @@ import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.PushedCall;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueRef;
@@ -97,6 +99,11 @@ final class JobTranslation {
                     QueueRef.of(repair.queue()),
                     Repair.Action.RETRY,
                     List.of(new Repair.Target(repair.seen(), Item.of(repair.value()))));
+        } else if (operation instanceof JobOperation.Call call) {
+            return new JobCommand.RememberedPush(
+                    call.lease(),
+                    CallDigest.of(Item.of(call.name()), 1),
+                    new QueueCommand.Push(QueueRef.of(call.lease().queueId()), List.of(Item.of(call.value()))));
         } else if (operation instanceof KeepDone keep) {
             return QueueCommand.Configure.keepDone(QueueRef.of(keep.queue()), keep.millis());
         } else if (operation instanceof MakeOrdered ordered) {
@@ -198,6 +205,13 @@ final class JobTranslation {
                 .withAny("group", item.group())
                 .withAny("in", item.batch())
                 .withAny("saved", saved(item));
+    }
+
+    static Result.Fields fields(PushedCall call) {
+        return Result.Fields.NONE
+                .with("id", call.pushed().ids().get(0))
+                .with("skipped", call.skipped())
+                .with("remembered", call.remembered());
     }
 
     /** Returns how many results the applied operation has stored. */

@@ -18,6 +18,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.WorkOperation;
+import org.ftqueue.wire.queue.CallOps;
 import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.GroupCodec;
 import org.ftqueue.wire.queue.ItemOps;
@@ -44,6 +45,9 @@ final class WorkTranslation {
             QueueCommand.Take plain = new QueueCommand.Take(
                     take.queues().stream().map(QueueRef::of).toList(), take.count(), take.leaseMillis());
             return take.forIds() ? new QueueCommand.TakeItems(plain, WORKER) : plain;
+        } else if (operation instanceof WorkOperation.Acknowledge acknowledge && acknowledge.keeps()) {
+            return new QueueCommand.AcknowledgeAndKeep(
+                    acknowledge.lease(), acknowledge.result().map(Item::of));
         } else if (operation instanceof WorkOperation.Acknowledge acknowledge) {
             return acknowledge.result().isPresent()
                     ? new QueueCommand.AcknowledgeWith(
@@ -55,6 +59,7 @@ final class WorkTranslation {
             return switch (release.form()) {
                 case PLAIN -> new QueueCommand.Release(release.lease(), release.delayMillis());
                 case WITH_REASON -> new GiveBack(release.lease(), How.RELEASE, release.delayMillis(), REASON);
+                case FORGETTING -> new GiveBack(release.lease(), How.UNCOUNTED, release.delayMillis(), "", true);
                 case UNCOUNTED -> new GiveBack(release.lease(), How.UNCOUNTED, release.delayMillis(), "");
             };
         } else if (operation instanceof WorkOperation.Extend extend) {
@@ -134,6 +139,8 @@ final class WorkTranslation {
             return new Result.Listed(ItemOps.ITEMS.decodeReply(reply).items().stream()
                     .map(item -> new Result.Row(item.id(), value(item.body()), item.state()))
                     .toList());
+        } else if (operation instanceof JobOperation.Call) {
+            return JobTranslation.fields(CallOps.PUSH_REMEMBERED.decodeReply(reply));
         } else if (operation instanceof JobOperation.Show show) {
             return JobTranslation.result(show, reply);
         }

@@ -152,6 +152,45 @@ class JobChecksTest {
     }
 
     @Test
+    void aCallIsSkippedWhileItsJobRemembersIt() {
+        Example example = new Example("Each call", """
+                push 1 5 ids = 1 ids 1-0
+                take 1 1 1 ids = [1-0-1:5:1-0]
+                call 1-0-1 a 6 = (id=1-1;remembered=true;skipped=false)
+                take 1 1 900 ids = [1-0-2:5:1-0]
+                call 1-0-2 a 7 = (id=1-1;remembered=true;skipped=true)
+                call 1-0-1 a 8 = (id=1-2;remembered=false;skipped=false)
+                checkpoint 1-0-2 row 9 = 1
+                call 1-0-2 a 10 = (id=1-3;remembered=true;skipped=false)
+                release 1-0-2 0 forgetting = 0
+                take 1 1 900 ids = [1-0-3:5:1-0:(saved=row:9)]
+                call 1-0-3 a 11 = (id=1-4;remembered=true;skipped=false)
+                """);
+        example.assertBrokenBy("skipped=true", "skipped=false", "remembers 1-1");
+        example.assertBrokenBy("7 = (id=1-1", "7 = (id=1-9", "remembers 1-1");
+        example.assertBrokenBy("1-3;remembered=true;skipped=false", "1-1;remembered=true;skipped=true", "no such call");
+        example.assertBrokenBy("checkpoint 1-0-2 row", "checkpoint 1-0-2 progress", "remembers 1-1");
+        example.assertBrokenBy(" forgetting", "", "remembers 1-3");
+        example.assertBrokenBy("remembered=false", "remembered=true", "the call of a lost lease");
+        example.assertBrokenBy("(id=1-2;remembered=false;skipped=false)", "LEASE_LOST", "refused for its lease");
+        example.assertBrokenBy("1-4;remembered=true", "1-4;remembered=false", "was not remembered");
+    }
+
+    @Test
+    void aJobThatAsksForItIsKeptWithoutASetting() {
+        Example example = new Example(RESULTS, """
+                push 1 5,6 ids = 2 ids 1-0,1-1
+                take 1 2 900 ids = [1-0-1:5:1-0,1-1-1:6:1-1]
+                ack 1-0-1 result 7 keep = 1
+                ack 1-1-1 result 8 = 0
+                show-item 1 1-0 = (result=7;state=done;value=5)
+                show-item 1 1-1 = ITEM_GONE
+                show-queue 1 = (acknowledged=2;evicted=0)
+                """);
+        example.assertBrokenBy("(result=7;state=done;value=5)", "ITEM_GONE", "done jobs are gone");
+    }
+
+    @Test
     void aRepairChangesOnlyTheDeadLetterThatWasSeen() {
         Example example = new Example("Each repair", """
                 push 1 5 ids = 1 ids 1-0
@@ -286,7 +325,7 @@ class JobChecksTest {
 
     @Test
     void anEmptyHistoryDecidesNothing() {
-        assertThat(findings("")).hasSize(11).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
+        assertThat(findings("")).hasSize(12).allMatch(finding -> finding.verdict() instanceof Verdict.Undecided);
     }
 
     @Test

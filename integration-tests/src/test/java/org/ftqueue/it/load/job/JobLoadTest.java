@@ -19,7 +19,7 @@ class JobLoadTest {
     @Test
     void theScriptsAloneHaveEveryCase() throws Exception {
         assertThat(JobChecks.findings(history(0)))
-                .hasSize(11)
+                .hasSize(12)
                 .extracting(JobChecks.Finding::verdict)
                 .containsOnly(new Verdict.Passed());
     }

@@ -24,7 +24,7 @@ public final class JobsInMemory {
         WorkRecorder recorder = new WorkRecorder(cluster::nowNanos);
         FtqClient creator = cluster.connect();
         JobLoad load = new JobLoad(
-                cluster::connect, label -> creator.create(Label.of(label)).join(), recorder);
+                cluster::connect, label -> creator.create(Label.of(label)).join(), recorder, true);
         List<UserThreads.User> users = load.newUsers(Duration.ZERO);
         for (int round = 0; round < rounds; round++) {
             for (UserThreads.User user : users) {

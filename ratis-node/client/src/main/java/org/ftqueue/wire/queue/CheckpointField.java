@@ -16,17 +16,17 @@ import org.ftqueue.wire.WireWriter;
 
 /**
  * The bytes of an item's {@link Checkpoints}: one tagged field of its record, with each name and value after its length. A queue stores it
- * before the attributes, as the last of the fields of {@link SqsItemFields#stored}. Immutable.
+ * before the attributes, after the fields of {@link SqsItemFields#stored}, and followed by the {@link RememberedCalls}. Immutable.
  */
 public final class CheckpointField {
 
     /** No checkpoints, and no other stored fields. */
-    public static final CheckpointField NONE = new CheckpointField(new byte[0], new byte[0]);
+    public static final CheckpointField NONE = new CheckpointField(new byte[0], new byte[0], RememberedCalls.NONE);
 
     static final int TAG = SqsItemFields.LAST_TAG + 1;
 
     /** A tag and a length. The two lengths of an entry take as much. */
-    private static final int HEADER_BYTES = 3;
+    static final int HEADER_BYTES = 3;
 
     /** Of {@link ItemCodec#endHead}. */
     private static final int END_BYTES = 7;
@@ -35,30 +35,54 @@ public final class CheckpointField {
 
     private final byte[] otherFields;
     private final byte[] entries;
+    private final RememberedCalls calls;
 
-    private CheckpointField(byte[] otherFields, byte[] entries) {
+    private CheckpointField(byte[] otherFields, byte[] entries, RememberedCalls calls) {
         this.otherFields = otherFields;
         this.entries = entries;
+        this.calls = calls;
     }
 
     /** Finds the field in the bytes that a queue stores before an item's attributes, which must not be empty. */
     public static CheckpointField in(byte[] stored) {
         int end = stored.length - END_BYTES;
         int at = 0;
-        while (at < end && stored[at] != TAG) {
+        while (at < end && stored[at] < TAG) {
             at += HEADER_BYTES + u16(stored, at + 1);
         }
+        int callsAt = at < end && stored[at] == TAG ? at + HEADER_BYTES + u16(stored, at + 1) : at;
         return new CheckpointField(
-                Arrays.copyOf(stored, at), Arrays.copyOfRange(stored, Math.min(at + HEADER_BYTES, end), end));
+                Arrays.copyOf(stored, at),
+                valueOf(stored, at, callsAt),
+                new RememberedCalls(valueOf(stored, callsAt, end)));
+    }
+
+    private static byte[] valueOf(byte[] stored, int start, int end) {
+        return Arrays.copyOfRange(stored, Math.min(start + HEADER_BYTES, end), end);
+    }
+
+    public RememberedCalls calls() {
+        return calls;
+    }
+
+    /** Returns it with these calls in place of its own. */
+    public CheckpointField with(RememberedCalls others) {
+        return new CheckpointField(otherFields, entries, others);
+    }
+
+    /** Returns whether it has neither a name nor a call. */
+    public boolean isEmpty() {
+        return entries.length == 0 && calls.isEmpty();
     }
 
     /** Returns the bytes that {@link #in} reads, for an item with these lengths; none if there is no field. */
     public byte[] stored(int attributeBytes, int bodyBytes) {
-        if (otherFields.length + entries.length == 0) {
+        if (otherFields.length == 0 && isEmpty()) {
             return new byte[0];
         }
         WireWriter out = new WireWriter(overheadBytes() + entries.length).raw(otherFields);
         writeTo(out);
+        calls.writeTo(out);
         return ItemCodec.endHead(out, attributeBytes, bodyBytes).toByteArray();
     }
 
@@ -75,7 +99,7 @@ public final class CheckpointField {
 
     /** Returns by how many bytes {@link #stored} exceeds a {@link #length} above 0. */
     public int overheadBytes() {
-        return otherFields.length + HEADER_BYTES + END_BYTES;
+        return otherFields.length + HEADER_BYTES + calls.fieldBytes() + END_BYTES;
     }
 
     /** Returns the progress, without reading the other values. */
@@ -106,12 +130,12 @@ public final class CheckpointField {
     /** Returns it without any name but this one. */
     public CheckpointField only(String name) {
         int start = startOf(name.getBytes(UTF_8));
-        return new CheckpointField(otherFields, Arrays.copyOfRange(entries, start, endOf(start)));
+        return new CheckpointField(otherFields, Arrays.copyOfRange(entries, start, endOf(start)), calls);
     }
 
-    /** Returns it without any name. */
+    /** Returns it without any name or call. */
     public CheckpointField cleared() {
-        return new CheckpointField(otherFields, new byte[0]);
+        return new CheckpointField(otherFields, new byte[0], RememberedCalls.NONE);
     }
 
     private CheckpointField replacing(byte[] name, byte[] entry) {
@@ -120,7 +144,7 @@ public final class CheckpointField {
         byte[] after = Arrays.copyOf(entries, entries.length - (end - start) + entry.length);
         System.arraycopy(entry, 0, after, start, entry.length);
         System.arraycopy(entries, end, after, start + entry.length, entries.length - end);
-        return new CheckpointField(otherFields, after);
+        return new CheckpointField(otherFields, after, calls);
     }
 
     /** Returns the offset of the entry with this name, or the end of all. */

@@ -77,6 +77,11 @@ public record Growth(
         return adds(QueueRef.of(queue), (long) RECORD_BYTES + item.length, 0, 2, RECORD_BYTES);
     }
 
+    /** Returns it with so many more {@link #otherBytes}. */
+    Growth plusBytes(int bytes) {
+        return new Growth(kind, queues, answerItems, itemRecords, records, otherBytes + bytes, addedBytes, lease, ids);
+    }
+
     static Growth delivers(List<QueueRef> queues, int count, boolean leases, int otherBytes) {
         return new Growth(
                 leases ? Kind.LEASES : Kind.KEEPS,

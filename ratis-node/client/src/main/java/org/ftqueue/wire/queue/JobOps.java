@@ -16,6 +16,8 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.JobCommand.RetryFromStart;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand.AcknowledgeAndKeep;
 import org.ftqueue.api.QueueCommand.AcknowledgeUnkept;
 import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueueCommand.CloseBatch;
@@ -44,6 +46,38 @@ public final class JobOps {
             QueueReplies::decodeNumber,
             ack -> Growth.settles(Growth.Kind.FREES, ack.lease(), 0),
             (ack, payload) -> ack.lease() + ", not kept");
+
+    /** About the heap of a queue's store for done items, which the first kept job creates. */
+    private static final int DONE_STORE_BYTES = 1_500;
+
+    public static final Op<AcknowledgeAndKeep, Long> ACK_AND_KEEP = new Op<>(
+            new Op.Id(0x5b, "ack", " that keeps its job", Level.NINTH),
+            AcknowledgeAndKeep.class,
+            (out, ack) -> ack.result()
+                    .ifPresent(lease(out, ack.lease()).flag(ack.result().isPresent())::bytes32),
+            in -> new AcknowledgeAndKeep(
+                    lease(in),
+                    in.flag("result")
+                            ? Optional.of(in.bytes32("result", Envelope.MAX_COMMAND_BYTES))
+                            : Optional.empty()),
+            QueueReplies::decodeNumber,
+            ack -> Growth.settles(
+                    Growth.Kind.FREES,
+                    ack.lease(),
+                    DONE_STORE_BYTES + ack.result().map(result -> result.length).orElse(0)),
+            (ack, payload) -> ack.lease() + ", kept"
+                    + ack.result()
+                            .map(result -> payload ? ": " + Item.text(result) : " with a result")
+                            .orElse(""));
+
+    public static final Op<AcknowledgeUnkept, Long> ACK_EVICTED = new Op<>(
+            new Op.Id(0x5c, "ack", " whose job has no space", Level.NINTH),
+            AcknowledgeUnkept.class,
+            (out, ack) -> lease(out, ack.lease()),
+            in -> new AcknowledgeUnkept(lease(in), true),
+            QueueReplies::decodeNumber,
+            ACK_UNKEPT::growth,
+            (ack, payload) -> ack.lease() + ", evicted");
 
     public static final Op<OpenBatch, Long> OPEN_BATCH = new Op<>(
             new Op.Id(0x22, "open-batch", FOURTH),
@@ -144,6 +178,8 @@ public final class JobOps {
     static final List<Op<?, ?>> ALL = List.of(
             ACK_WITH,
             ACK_UNKEPT,
+            ACK_AND_KEEP,
+            ACK_EVICTED,
             OPEN_BATCH,
             OPEN_BATCH_IN_GROUP,
             CLOSE_BATCH,

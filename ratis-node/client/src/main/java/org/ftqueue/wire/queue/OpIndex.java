@@ -27,6 +27,7 @@ public final class OpIndex {
         SCHEDULE,
         JOB,
         GROUP,
+        CALL,
         SQS;
 
         List<Op<?, ?>> rows() {
@@ -39,6 +40,7 @@ public final class OpIndex {
                 case SCHEDULE -> ScheduleOps.ROWS.all();
                 case JOB -> JobOps.ALL;
                 case GROUP -> GroupOps.ROWS.all();
+                case CALL -> CallOps.ROWS.all();
                 case SQS -> SqsOps.ALL;
             };
         }
@@ -116,6 +118,13 @@ public final class OpIndex {
         } else if (command instanceof QueueCommand.OpenBatch open
                 && open.batch().group().isPresent()) {
             return JobOps.OPEN_BATCH_IN_GROUP;
+        } else if (command instanceof QueueCommand.Transaction all
+                && all.operations().size() > QueueCommand.Transaction.MAX_OPERATIONS) {
+            return TransactionOps.LONG_TRANSACTION;
+        } else if (command instanceof QueueCommand.GiveBack back && back.forgetsCalls()) {
+            return CallOps.GIVE_BACK_FORGETTING;
+        } else if (command instanceof QueueCommand.AcknowledgeUnkept ack && ack.asked()) {
+            return JobOps.ACK_EVICTED;
         }
         return ofType(command.getClass());
     }

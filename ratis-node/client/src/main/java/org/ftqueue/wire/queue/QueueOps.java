@@ -1,6 +1,7 @@
 package org.ftqueue.wire.queue;
 
 import java.util.List;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
@@ -119,6 +120,14 @@ public final class QueueOps {
     /** Returns the operations of a transaction, or else the command alone. */
     public static List<QueueCommand> steps(QueueCommand command) {
         return command instanceof Transaction transaction ? transaction.operations() : List.of(command);
+    }
+
+    /** Returns the push in a command that only adds to what a push does; any other command as it is. */
+    public static QueueCommand unwrapped(QueueCommand step) {
+        if (step instanceof QueueCommand.PushForIds forIds) {
+            return forIds.push();
+        }
+        return step instanceof JobCommand.RememberedPush remembered ? remembered.push() : step;
     }
 
     /** Returns how one of the {@link #steps} of a command can change the size of the state. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
@@ -72,8 +73,9 @@ public record SettingEffects(QueueDetails before, Configure change) {
 
     /** Returns whether done items that are kept now will be deleted earlier. */
     public boolean dropsResults() {
-        return before.outcomes().done() > 0
-                && after().keepDoneMillis() < before.settings().keepDoneMillis();
+        long former = before.settings().keepDoneMillis();
+        long keptMillis = former == 0 ? QueueCommand.AcknowledgeAndKeep.KEPT_MILLIS : former;
+        return before.outcomes().done() > 0 && change.keepDoneMillis().orElse(keptMillis) < keptMillis;
     }
 
     /** Returns whether the queue becomes fair, so that items of one group can run at the same time. */

@@ -1,6 +1,7 @@
 package org.ftqueue.wire.queue;
 
 import static org.ftqueue.api.Level.SECOND;
+import static org.ftqueue.api.QueueCommand.Transaction.MAX_OPERATIONS;
 import static org.ftqueue.wire.queue.Growth.Kind.KEEPS;
 import static org.ftqueue.wire.queue.Growth.always;
 
@@ -24,7 +25,17 @@ public final class TransactionOps {
             new Op.Id(0x0e, "transaction", SECOND),
             Transaction.class,
             TransactionOps::write,
-            (in, level) -> readTransaction(in, level.isAtLeast(SECOND) ? level : Level.NEWEST),
+            (in, level) -> readShort(in, level.isAtLeast(SECOND) ? level : Level.NEWEST),
+            QueueReplies::decodeReplies,
+            always(KEEPS, 0),
+            TransactionOps::text));
+
+    /** The same bytes, for more than {@link Transaction#MAX_OPERATIONS} steps. */
+    public static final Op<Transaction, List<byte[]>> LONG_TRANSACTION = ROWS.add(new Op<>(
+            new Op.Id(0x5a, "transaction", " of more than 1,000 operations", Level.NINTH),
+            Transaction.class,
+            TransactionOps::write,
+            TransactionOps::readLong,
             QueueReplies::decodeReplies,
             always(KEEPS, 0),
             TransactionOps::text));
@@ -36,7 +47,7 @@ public final class TransactionOps {
             new Op.Id(0x36, "send-once", Level.SEVENTH),
             SendOnce.class,
             (out, guard) -> out.u64(guard.serial()).u16(guard.steps()).flag(guard.late()),
-            in -> new SendOnce(in.i64("serial"), in.u16("operation count"), in.flag("late")),
+            TransactionOps::readGuard,
             QueueReplies::decodeNumber,
             guard -> new Growth(KEEPS, List.of(), 0, 0, 0, guard.steps() == 0 ? 0 : RANGE_BYTES, 0, null, List.of()),
             (guard, payload) -> guard.serial() + " for the next " + guard.steps() + (guard.late() ? ", late" : "")));
@@ -51,6 +62,11 @@ public final class TransactionOps {
             (query, payload) -> ""));
 
     private TransactionOps() {}
+
+    /** Returns whether these bytes begin as a transaction of any length. */
+    public static boolean isTransaction(byte[] command) {
+        return TRANSACTION.begins(command) || LONG_TRANSACTION.begins(command);
+    }
 
     /** Returns the reply of {@link #SENT}. */
     public static byte[] reply(SentReport report) {
@@ -76,14 +92,44 @@ public final class TransactionOps {
         transaction.operations().forEach(operation -> out.bytes32(QueueOps.encode(operation)));
     }
 
+    private static SendOnce readGuard(WireReader in, Level level) {
+        long serial = in.i64("serial");
+        int steps = in.u16("operation count");
+        boolean late = in.flag("late");
+        if (!level.isAtLeast(Level.NINTH) && (serial < 1 || serial == Long.MAX_VALUE || steps >= MAX_OPERATIONS)) {
+            // Sessions remember this text, so it must equal that of earlier versions.
+            throw new WireException("send-once has a positive serial, and guards 0 to 999 operations");
+        }
+        return new SendOnce(serial, steps, late);
+    }
+
+    private static Transaction readShort(WireReader in, Level level) {
+        List<QueueCommand> steps = readSteps(in, level);
+        if (steps.isEmpty() || steps.size() > MAX_OPERATIONS) {
+            // Sessions remember this text too.
+            throw new WireException("a transaction has 1 to " + MAX_OPERATIONS + " operations, not " + steps.size());
+        }
+        return new Transaction(steps);
+    }
+
+    /** Each transaction has one spelling, so that a retry has the same bytes. */
+    private static Transaction readLong(WireReader in, Level level) {
+        List<QueueCommand> steps = readSteps(in, level);
+        if (steps.size() <= MAX_OPERATIONS) {
+            throw new WireException(
+                    "a transaction of up to " + MAX_OPERATIONS + " operations has opcode " + TRANSACTION.opcode());
+        }
+        return new Transaction(steps);
+    }
+
     /** @param level steps that begin above it are malformed, in the words of the versions that do not know them */
-    private static Transaction readTransaction(WireReader in, Level level) {
-        return new Transaction(in.list(in.u16("operation count"), each -> readStep(each, level)));
+    private static List<QueueCommand> readSteps(WireReader in, Level level) {
+        return in.list(in.u16("operation count"), each -> readStep(each, level));
     }
 
     private static QueueCommand readStep(WireReader in, Level level) {
         byte[] step = in.bytes32("operation", in.remaining());
-        if (TRANSACTION.begins(step)) {
+        if (TRANSACTION.begins(step) || (LONG_TRANSACTION.begins(step) && level.isAtLeast(Level.NINTH))) {
             throw new WireException("a transaction stands in a transaction");
         }
         Op<?, ?> op = QueueOps.find(step);
@@ -95,7 +141,7 @@ public final class TransactionOps {
 
     /** Returns the row with the highest level among a transaction and its steps, as far as the bytes can be read. */
     static Op<?, ?> newestOf(byte[] transaction) {
-        Op<?, ?> newest = TRANSACTION;
+        Op<?, ?> newest = LONG_TRANSACTION.begins(transaction) ? LONG_TRANSACTION : TRANSACTION;
         int at = 1 + Short.BYTES;
         while (transaction.length - at > Integer.BYTES) {
             int length = new WireReader(transaction, at, Integer.BYTES).i32("length");

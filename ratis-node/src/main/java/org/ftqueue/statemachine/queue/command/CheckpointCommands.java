@@ -2,7 +2,6 @@ package org.ftqueue.statemachine.queue.command;
 
 import java.util.List;
 import org.ftqueue.api.Checkpoints;
-import org.ftqueue.api.Item;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueRef;
@@ -14,6 +13,7 @@ import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.CheckpointField;
 import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.wire.queue.RememberedCalls;
 
 /** Stores checkpoints and progress. They pass the limit on a queue's bytes, since only jobs that finish can free it. */
 public record CheckpointCommands(QueueTable queues, Deliveries deliveries) {
@@ -41,22 +41,17 @@ public record CheckpointCommands(QueueTable queues, Deliveries deliveries) {
             return Result.NOT_LOADED;
         }
         // Waiting would hold up all later requests of the worker's session.
-        return checkpoint.isProgress()
-                ? Result.number(DROPPED)
-                : new Result.Rejected(
-                        Reason.LEASE_LOST,
-                        "lease " + lease + " cannot go on: no node that answers has a valid copy of chunk "
-                                + queue.missingChunk() + ", which holds its item");
+        return checkpoint.isProgress() ? Result.number(DROPPED) : Deliveries.withoutChunk(lease, queue);
     }
 
     private Result store(QueueView queue, StoredItem item, Checkpoint checkpoint) {
         CheckpointField field = StoredCheckpoints.of(item, queues.store()).with(checkpoint);
-        // Clients of every version accept an item of this length in a reply.
-        int freeBytes = Math.max(
-                0,
-                Item.MAX_BYTES
-                        - field.overheadBytes()
-                        - (item.body().length() - item.extras().largeBytes()));
+        // The libraries' own values are no progress of the handler, so the calls stay unless they are in the way.
+        if (!Checkpoints.isReserved(checkpoint.name())
+                || (!checkpoint.isProgress() && field.length() > StoredCheckpoints.freeBytes(item, field))) {
+            field = field.with(RememberedCalls.NONE);
+        }
+        int freeBytes = Math.max(0, StoredCheckpoints.freeBytes(item, field));
         int allowedBytes = Math.min(freeBytes, Checkpoints.MAX_BYTES);
         if (field.length() > allowedBytes && field.lengthWithoutProgress() > allowedBytes) {
             return new Result.Rejected(

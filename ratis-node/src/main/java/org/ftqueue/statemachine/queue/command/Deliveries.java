@@ -8,6 +8,7 @@ import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Extend;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Settlement;
@@ -28,8 +29,10 @@ import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.Timer;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.queue.CallOps;
 import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.JobOps;
@@ -70,6 +73,9 @@ public final class Deliveries {
                         JobOps.ACK_UNKEPT,
                         Deliveries::needsTake,
                         (call, ack) -> acknowledge(ack.lease(), Optional.empty(), call.stampNanos())),
+                new Handler<>(JobOps.ACK_AND_KEEP, Deliveries::needsTake, this::acknowledgeAndKeep),
+                new Handler<>(JobOps.ACK_EVICTED, Deliveries::needsTake, this::acknowledgeEvicted),
+                new Handler<>(CallOps.GIVE_BACK_FORGETTING, Deliveries::needsTake, this::forgetAndGiveBack),
                 new Handler<>(
                         DeliveryOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
                 settlement(
@@ -179,6 +185,24 @@ public final class Deliveries {
         return Result.number(done.acknowledge(queues.write(lease.queueId()), item, result, stampNanos) ? 1 : 0);
     }
 
+    private Result acknowledgeAndKeep(Handler.Call call, QueueCommand.AcknowledgeAndKeep ack) {
+        StoredItem item = queues.held(ack.lease());
+        if (item == null) {
+            return lost(ack.lease());
+        }
+        Queue queue = queues.write(ack.lease().queueId());
+        return Result.number(done.acknowledgeAndKeep(queue, item, ack.result(), call.stampNanos()) ? 1 : 0);
+    }
+
+    private Result acknowledgeEvicted(Handler.Call call, QueueCommand.AcknowledgeUnkept ack) {
+        StoredItem item = queues.held(ack.lease());
+        if (item == null) {
+            return lost(ack.lease());
+        }
+        done.acknowledgeEvicted(queues.write(ack.lease().queueId()), item, call.stampNanos());
+        return Result.number(0);
+    }
+
     /** An attempt whose lease has expired was counted then, and is not counted again if its worker gives the item back. */
     private static void countFailure(Queue queue, StoredItem item) {
         if (item.leaseHolds() && queue.tracked().stateOf(item) == ItemState.LEASED) {
@@ -211,6 +235,14 @@ public final class Deliveries {
                 Reason.LEASE_LOST,
                 "lease " + lease + " is over: the item was settled, given to another worker, moved"
                         + (queues.follows(LevelRule.ITEM_RECORDS) ? ", deleted" : "") + " or purged");
+    }
+
+    /** Returns the rejection of a command that must rewrite a leased item, whose chunk is missing. */
+    static Result withoutChunk(Lease lease, QueueView queue) {
+        return new Result.Rejected(
+                Reason.LEASE_LOST,
+                "lease " + lease + " cannot go on: no node that answers has a valid copy of chunk "
+                        + queue.missingChunk() + ", which holds its item");
     }
 
     private Result extend(Extend extend, long stampNanos) {
@@ -250,6 +282,21 @@ public final class Deliveries {
     private static boolean isExhausted(QueueView queue, StoredItem item) {
         int most = queue.options().maxDeliveries();
         return most > 0 && item.counted() >= most;
+    }
+
+    /** The calls are stored with the body, so that must be in the heap. */
+    private Result forgetAndGiveBack(Handler.Call call, GiveBack back) {
+        StoredItem item = queues.held(back.lease());
+        if (item != null && StoredCheckpoints.mayExist(item)) {
+            QueueView queue = queues.existing(QueueRef.of(back.lease().queueId()));
+            if (queue.lacksChunkOf(item)) {
+                return withoutChunk(back.lease(), queue);
+            } else if (queues.wants().needToRewrite(queue, List.of(item))) {
+                return Result.NOT_LOADED;
+            }
+            queues.write(queue).replace(item, StoredCheckpoints.withoutCalls(item, queues.store()));
+        }
+        return giveBack(call, back);
     }
 
     private Result giveBack(Handler.Call call, GiveBack back) {

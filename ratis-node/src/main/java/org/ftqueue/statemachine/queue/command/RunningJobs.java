@@ -12,6 +12,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.Growth;
 import org.ftqueue.wire.queue.QueueOps;
@@ -41,6 +42,11 @@ public final class RunningJobs {
         for (QueueCommand step : steps) {
             if (step instanceof Checkpoint checkpoint) {
                 jobs.addSaved(queues, checkpoint);
+            } else if (step instanceof QueueCommand.GiveBack back && back.forgetsCalls()) {
+                StoredItem item = queues.held(back.lease());
+                jobs.copiedBytes += item != null && StoredCheckpoints.mayExist(item)
+                        ? item.body().length()
+                        : 0;
             } else if (step instanceof QueueCommand.Settlement settlement) {
                 jobs.addIfAcknowledged(queues, settlement);
             }

@@ -5,11 +5,13 @@ import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail.RefusedStep;
 import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
 import org.ftqueue.statemachine.queue.delivery.TransactionWants;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.ftqueue.wire.queue.TransactionOps;
 
 /** Handles transactions: applies all steps, or none and answers the first rejection. */
@@ -34,12 +36,11 @@ public final class Transactions {
 
     public List<Handler<?>> handlers() {
         List<Handler<?>> all = new ArrayList<>(GuardedSteps.handlers(queues));
-        all.add(new Handler<>(
-                TransactionOps.TRANSACTION,
-                (access, transaction) -> access.each(
-                        transaction.operations(),
-                        (same, step) -> handlers.of(step).lacking(same, step)),
-                (call, transaction) -> allOrNothing(call, transaction.operations())));
+        Handler.Rule<Transaction> rule = (access, transaction) -> access.each(
+                transaction.operations(), (same, step) -> handlers.of(step).lacking(same, step));
+        Handler.Effect<Transaction> effect = (call, transaction) -> allOrNothing(call, transaction.operations());
+        all.add(new Handler<>(TransactionOps.TRANSACTION, rule, effect));
+        all.add(new Handler<>(TransactionOps.LONG_TRANSACTION, rule, effect));
         return all;
     }
 
@@ -68,7 +69,8 @@ public final class Transactions {
 
     private Result apply(Handler.Call call, List<QueueCommand> steps, TransactionWants wants) {
         List<Result.Reply> replies = new ArrayList<>();
-        long bytes = 0;
+        // A frame has space for the lengths of the replies of a short transaction.
+        long bytes = (long) QueueReplies.BESIDE_ITEM * Math.max(0, steps.size() - Transaction.MAX_OPERATIONS);
         long unsentBefore = queues.totals().unsentBytes();
         GuardedSteps guarded = new GuardedSteps(queues, handlers);
         for (QueueCommand step : steps) {

@@ -18,6 +18,7 @@ import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.Wants;
 import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.Growth;
 import org.ftqueue.wire.queue.QueueOps;
@@ -96,19 +97,27 @@ public final class TransactionWants {
         counts.forEach((queueId, count) -> cursor.mustWait(queues.existing(QueueRef.of(queueId)), count));
     }
 
-    /** Asks for the bodies of the items that get checkpoints. */
+    /** Asks for the bodies of the items that get checkpoints, or lose their calls. */
     private void wantSaved() {
         Map<Integer, List<StoredItem>> byQueue = new LinkedHashMap<>();
         for (QueueCommand step : steps) {
-            if (step instanceof Checkpoint checkpoint && !checkpoint.isDropped()) {
-                int queueId = checkpoint.lease().queueId();
-                StoredItem item = queues.held(checkpoint.lease());
+            if (step instanceof Settlement settlement && rewrites(settlement)) {
+                int queueId = settlement.lease().queueId();
+                StoredItem item = queues.held(settlement.lease());
                 if (item != null && !queues.existing(QueueRef.of(queueId)).lacksChunkOf(item)) {
                     byQueue.computeIfAbsent(queueId, id -> new ArrayList<>()).add(item);
                 }
             }
         }
         byQueue.forEach((queueId, items) -> queues.wants().needToRewrite(queues.existing(QueueRef.of(queueId)), items));
+    }
+
+    private boolean rewrites(Settlement step) {
+        if (step instanceof QueueCommand.GiveBack back && back.forgetsCalls()) {
+            StoredItem item = queues.held(back.lease());
+            return item != null && StoredCheckpoints.mayExist(item);
+        }
+        return step instanceof Checkpoint checkpoint && !checkpoint.isDropped();
     }
 
     /** Asks for the awaited bodies, and for as many of the others as fill a reply, since later steps may deliver them. */

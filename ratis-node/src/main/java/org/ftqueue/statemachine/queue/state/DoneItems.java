@@ -5,12 +5,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.QueueCommand.AcknowledgeAndKeep;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshListView;
+import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.DoneNote;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps acknowledged and cancelled items. They move to a second queue as dead letters do, and go to disk and are found in the same way.
- * That queue has the negated id of the first, exists while the first keeps done items, and cannot be named by a request.
+ * That queue has the negated id of the first, and cannot be named by a request. It exists while the first keeps done items, or from the
+ * first acknowledgement that asks for it. All its items are kept equally long, so they leave in the order in which they came.
  */
 public record DoneItems(QueueTable queues) {
     /** Most items or parts that one eviction removes singly. */
@@ -32,7 +35,9 @@ public record DoneItems(QueueTable queues) {
     /** The list knows the time of an item to a second. */
     private static final long RESOLUTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Must be called when the settings of a queue have changed. */
+    private static final QueueSettings FOR_A_DAY = QueueSettings.DEFAULT.withKeepDone(AcknowledgeAndKeep.KEPT_MILLIS);
+
+    /** Must be called when a command has set the time for which a queue keeps done items. 0 also removes those that asked to be kept. */
     public void follow(QueueView queue) {
         long millis = queue.settings().keepDoneMillis();
         if (millis == 0) {
@@ -47,6 +52,24 @@ public record DoneItems(QueueTable queues) {
         measure(queue, item, item.holder());
         queue.remove(item, Departure.ACKNOWLEDGED);
         return keep(queue, item, item.counted(), result, false, stampNanos);
+    }
+
+    /** As {@link #acknowledge}, and keeps the item for a day if its queue keeps none. A sequencer group has no disk for it. */
+    public boolean acknowledgeAndKeep(Queue queue, StoredItem item, Optional<byte[]> result, long stampNanos) {
+        boolean kept = acknowledge(queue, item, result, stampNanos);
+        if (kept || queues.timeOfDay().millis() == TimeOfDay.UNKNOWN) {
+            return kept;
+        }
+        queues.writeDone(queue).setSettings(FOR_A_DAY);
+        add(queue, item, item.counted(), result, false, stampNanos);
+        return true;
+    }
+
+    /** As {@link #acknowledgeUnkept}, for a worker that has asked to keep the item. */
+    public void acknowledgeEvicted(Queue queue, StoredItem item, long stampNanos) {
+        if (!acknowledge(queue, item, Optional.empty(), stampNanos)) {
+            queue.ledger().evicted(1);
+        }
     }
 
     /** Removes an item that the worker of this delivery has finished, also if it has failed or was delivered again since. */
@@ -91,6 +114,17 @@ public record DoneItems(QueueTable queues) {
         if (queue.settings().keepDoneMillis() == 0) {
             return false;
         }
+        add(queue, ended, deliveries, result, cancelled, stampNanos);
+        return true;
+    }
+
+    private void add(
+            Queue queue,
+            StoredItem ended,
+            int deliveries,
+            Optional<byte[]> result,
+            boolean cancelled,
+            long stampNanos) {
         ItemStore store = queues.context().store;
         // An acknowledgement waits for no load. Checkpoints on disk stay there, and no reply shows them.
         StoredItem item = ended.isOnDisk() ? ended : StoredCheckpoints.without(ended, store);
@@ -113,7 +147,6 @@ public record DoneItems(QueueTable queues) {
             done.arrive(item.with(kept(item.extras(), null).withTies(Ties.BODY_OF_DONE)), stampNanos);
         }
         done.ledger().noteDone(stampNanos);
-        return true;
     }
 
     /** Leaves out all that would make the item wait for a time, a group or a batch. */

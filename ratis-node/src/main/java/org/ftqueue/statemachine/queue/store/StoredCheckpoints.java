@@ -2,8 +2,10 @@ package org.ftqueue.statemachine.queue.store;
 
 import java.util.Arrays;
 import org.ftqueue.api.Checkpoints;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.wire.queue.CheckpointField;
+import org.ftqueue.wire.queue.RememberedCalls;
 
 /** Reads and replaces the {@link CheckpointField} at the start of an item's stored bytes. An item that has any must be in the heap. */
 public final class StoredCheckpoints {
@@ -32,6 +34,16 @@ public final class StoredCheckpoints {
         return field.with(checkpoint).length() > field.length();
     }
 
+    /**
+     * Returns the bytes that names and values may take beside the item's body and the rest of this field; negative if those are too long
+     * already. Clients of every version accept an item of that length in a reply.
+     */
+    public static int freeBytes(StoredItem item, CheckpointField field) {
+        return Item.MAX_BYTES
+                - field.overheadBytes()
+                - (item.body().length() - item.extras().largeBytes());
+    }
+
     /** Returns a copy of an item in the heap with another field. */
     public static StoredItem with(StoredItem item, CheckpointField field, ItemStore store) {
         ItemExtras extras = item.extras();
@@ -54,15 +66,21 @@ public final class StoredCheckpoints {
         return item.with(store.add(stored));
     }
 
-    /** Returns the item with no checkpoint but {@link Checkpoints#ONCE}. */
+    /** Returns the item with no call, and no checkpoint but {@link Checkpoints#ONCE}. */
     public static StoredItem restarted(StoredItem item, ItemStore store) {
         CheckpointField field = of(item, store);
-        return field.length() == 0 ? item : with(item, field.only(Checkpoints.ONCE), store);
+        return field.isEmpty() ? item : with(item, field.only(Checkpoints.ONCE).with(RememberedCalls.NONE), store);
     }
 
-    /** Returns the item without checkpoints and progress. */
+    /** Returns the item without its remembered calls. */
+    public static StoredItem withoutCalls(StoredItem item, ItemStore store) {
+        CheckpointField field = of(item, store);
+        return field.calls().isEmpty() ? item : with(item, field.with(RememberedCalls.NONE), store);
+    }
+
+    /** Returns the item without checkpoints, progress and calls. */
     public static StoredItem without(StoredItem item, ItemStore store) {
         CheckpointField field = of(item, store);
-        return field.length() == 0 ? item : with(item, field.cleared(), store);
+        return field.isEmpty() ? item : with(item, field.cleared(), store);
     }
 }

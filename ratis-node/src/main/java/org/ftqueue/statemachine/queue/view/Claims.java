@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.view;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -28,6 +30,7 @@ import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.FairQueues;
 import org.ftqueue.statemachine.queue.command.GroupCommands;
+import org.ftqueue.statemachine.queue.command.RememberedPushes;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
 import org.ftqueue.statemachine.queue.delivery.ItemsAhead;
 import org.ftqueue.statemachine.queue.delivery.ReadyItems;
@@ -69,6 +72,9 @@ public final class Claims {
 
     /** The groups of fair queues that it pushes to, by queue id. */
     private final Map<Integer, Set<Optional<Label>>> pushedGroups = new TreeMap<>();
+
+    /** By queue id. */
+    private final Map<Integer, Set<Purpose>> chargedAdditions = new TreeMap<>();
 
     private long requestBytes;
     private long addedBytes;
@@ -117,10 +123,12 @@ public final class Claims {
         return queues.read(QueueRef.of(origin)) == null ? repair.queue() : QueueRef.of(origin);
     }
 
-    /** A redelivered job opens its batch again, and a restarted application adds its schedules again. That takes no space. */
+    /** A redelivered job opens its batch and makes its calls again, and a restarted application adds its schedules again. That takes no space. */
     private boolean exists(QueueCommand step) {
         if (step instanceof QueueCommand.AddSchedule add) {
             return schedules.definitionOf(add.schedule().name()).equals(Optional.of(add.schedule()));
+        } else if (step instanceof RememberedPush push) {
+            return RememberedPushes.isKnownToBeSkipped(queues, push);
         } else if (step instanceof GroupCommand.PauseGroup pause) {
             // The tenant that has filled the cluster must be stoppable, and a pause is smaller than its group.
             return Optional.ofNullable(queues.read(pause.queue()))
@@ -264,7 +272,7 @@ public final class Claims {
 
     /** Each item of a fair queue takes a record, and its push may add a group. */
     private void countInFairQueue(QueueCommand step) {
-        QueueCommand plain = step instanceof QueueCommand.PushForIds forIds ? forIds.push() : step;
+        QueueCommand plain = QueueOps.unwrapped(step);
         if (plain instanceof QueueCommand.Push push) {
             QueueView queue = queues.read(push.queue());
             Turns turns = queue == null ? null : queue.turns();
@@ -320,10 +328,19 @@ public final class Claims {
         }
         boolean unpaid = growth.addedBytes() > 0 && addedBytes > freedBytes;
         if (unpaid) {
-            charge(freedBytes > 0 || advance != null ? Purpose.REWRITE : Purpose.DATA, queue, 0);
+            chargeOnce(freedBytes > 0 || advance != null ? Purpose.REWRITE : Purpose.DATA, queue);
         }
         if ((!unpaid || advance != null) && (growth.itemRecords() > 0 || fairResults.needHeap(queue))) {
-            charge(Purpose.RESULT_RECORDS, queue, 0);
+            chargeOnce(Purpose.RESULT_RECORDS, queue);
+        }
+    }
+
+    /** All pushes to one queue make the same claim, whose cost grows with the number of their groups. */
+    private void chargeOnce(Purpose purpose, QueueView queue) {
+        if (chargedAdditions
+                .computeIfAbsent(queue.id(), id -> EnumSet.noneOf(Purpose.class))
+                .add(purpose)) {
+            charge(purpose, queue, 0);
         }
     }
 

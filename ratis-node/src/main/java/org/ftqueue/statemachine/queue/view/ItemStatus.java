@@ -106,7 +106,9 @@ final class ItemStatus {
                 "item " + id + " is no longer kept in queue '" + queue.label()
                         + "': it is done, " + (queue.ledger().outcomes(0).cancelled() > 0 ? "cancelled, " : "")
                         + "deleted or in another queue"
-                        + (done == null ? "; with 'ftq queue set --keep-done', a queue keeps done items" : ""));
+                        + (queue.settings().keepDoneMillis() == 0
+                                ? "; with 'ftq queue set --keep-done', a queue keeps done items"
+                                : ""));
         RejectedException refusal = moved.explain(gone, id, reader);
         if (mayBeLost
                 && RejectionHints.withDetails(refusal.rejection()).detail().isEmpty()) {

@@ -19,15 +19,14 @@ final class KeptResults {
     }
 
     /** Blocks until it is answered. The first request of a command is the one that {@code --request-id} names. */
-    Operations.Done send(QueueCommand.AcknowledgeWith ack, boolean first) {
+    Operations.Done send(QueueCommand.AcknowledgeAndKeep ack, boolean first) {
         Operations.Done done = first ? operations.change(ack) : operations.changeAnew(ack);
         sent++;
         if (done.number() > 0) {
             kept++;
         } else {
             output.remark("ftq: lease " + ack.lease()
-                    + " is acknowledged, but its result is not kept: the queue keeps no done items"
-                    + " ('ftq queue set --keep-done'), or space is short");
+                    + " is acknowledged, but its result is not kept: the cluster has no space for done jobs");
         }
         return done;
     }

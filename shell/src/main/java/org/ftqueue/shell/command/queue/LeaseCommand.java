@@ -76,7 +76,7 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                     Optional<QueueCommand.GiveBack> giveBack = giveBack(settlement.lease());
                     if (giveBack.isPresent()) {
                         done.add(givenBack.send(giveBack.get(), i == 0));
-                    } else if (settlement instanceof QueueCommand.AcknowledgeWith ack) {
+                    } else if (settlement instanceof QueueCommand.AcknowledgeAndKeep ack) {
                         done.add(results.send(ack, i == 0));
                     } else {
                         done.add(i == 0 ? operations.change(settlement) : operations.changeAnew(settlement));

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Option;
             "Acknowledge leased items as done, which removes them from the queue.",
             "A lease can be used once. An expired lease stays valid until the item is redelivered.",
             "Exit code 1 if a lease was lost; the other items are still acknowledged.",
-            "If a result is not kept, the item is acknowledged with a warning."
+            "If there is no space for a result, the item is acknowledged with a warning."
         },
         footer = {
             "",
@@ -28,7 +29,7 @@ final class QueueAck extends LeaseCommand {
     @Option(
             names = "--result",
             paramLabel = "TEXT",
-            description = "Result of up to 64 KiB for 'ftq queue status'; needs 'ftq queue set --keep-done'.")
+            description = "Result of up to 64 KiB for 'ftq queue status'; kept for --keep-done, or else a day.")
     private @Nullable String result;
 
     QueueAck() {
@@ -39,7 +40,7 @@ final class QueueAck extends LeaseCommand {
     QueueCommand.Settlement settlement(Lease lease) {
         return result == null
                 ? new QueueCommand.Acknowledge(lease)
-                : new QueueCommand.AcknowledgeWith(lease, result.getBytes(StandardCharsets.UTF_8));
+                : new QueueCommand.AcknowledgeAndKeep(lease, Optional.of(result.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

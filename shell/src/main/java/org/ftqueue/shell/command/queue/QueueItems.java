@@ -212,7 +212,8 @@ final class QueueItems extends ShellCommand implements DashedWords {
             output.remark("queue " + arguments.display() + " is paused, and delivers nothing until it is resumed");
         }
         if (state != null && state.isKept() && settings.keepDoneMillis() == 0) {
-            output.remark("queue " + arguments.display() + " keeps no done items; see 'ftq queue set --keep-done'");
+            output.remark("queue " + arguments.display()
+                    + " keeps no done items, except those with a result; see 'ftq queue set --keep-done'");
         }
     }
 

@@ -6,6 +6,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 
 /**
@@ -34,6 +35,7 @@ record OutputUse(Optional<QueueRef> to, Results.Cut cut, boolean sameBatch, bool
     /** Adds the output of a successful run to the acknowledgement of its item; throws if it is too large. */
     void addTo(WorkItem item, Results results) throws ProgramFailure {
         if (kept) {
+            JobRun.of(item).keepJob();
             results.whole(cut == Results.Cut.RAW).ifPresent(item::result);
         }
         push(item, to.isPresent() ? results.items(cut) : List.of());

@@ -24,7 +24,11 @@ record RouteCommand(OutputUse use, WorkReport report) implements RouteHost {
                 throw new PermanentFailureException("the result has " + result.length
                         + " bytes, and the limit is 64 KiB; store it elsewhere, and return its address");
             }
-            item.result(result);
+            try {
+                item.result(result);
+            } catch (IllegalArgumentException besidePushes) {
+                throw new PermanentFailureException(String.valueOf(besidePushes.getMessage()));
+            }
             return;
         }
         try {

@@ -134,7 +134,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Option(
             names = "--keep-output",
             description = "Also store what the program prints as the item's result; more than 64 KiB is a failure. "
-                    + "Needs 'ftq queue set --keep-done'.")
+                    + "Kept for --keep-done, or else a day.")
     private boolean keepOutput;
 
     @Option(names = "--count", paramLabel = "N", description = "End after so many runs; a retry is a run too.")
