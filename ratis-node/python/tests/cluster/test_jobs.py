@@ -85,6 +85,13 @@ class ManagementTest(WithJobs):
             self.client.work(self.jobs, self.fail, until_empty=True)
         self.assertIn(f"although jobs may wait: queue '{self.jobs}' is paused", "".join(logged.output))
 
+    def test_a_worker_that_ends_at_a_held_group_says_so(self):
+        self.client.push(self.jobs, "bad", "next", group="g")
+        self.client.reject(self.client.take(self.jobs)[0].lease)
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.client.work(self.jobs, self.fail, until_empty=True)
+        self.assertRegex("".join(logged.output), "although jobs may wait: .* dead letter")
+
     def test_a_handler_that_ignores_its_cancellation_is_reported_once(self):
         def hang(item):
             self.client.cancel(self.jobs, item.id)

@@ -324,6 +324,7 @@ def close_all() -> None:
         engine.close()
 
 
+_LEAVING_JOBS = (Obstacle.PAUSED, Obstacle.PAUSED_GROUP, Obstacle.GROUPS)
 _THROTTLING = (Obstacle.RATE, Obstacle.MAX_LEASED, Obstacle.SEARCHING)
 
 
@@ -393,7 +394,7 @@ class ItemWait(NodeWait):
         self.throttled = False
         #: The last rejection, if it was that of a stalled queue.
         self.stall: RejectedError | None = None
-        #: The hint of the last rejection, if it was that of a paused queue or of paused groups.
+        #: The hint of the last rejection, if it was that of a paused queue, or of groups that are paused or wait for an earlier job.
         self.pause = ""
         #: The pop or take that may have got items.
         self._attempted: Command[Any] | None = None
@@ -429,7 +430,7 @@ class ItemWait(NodeWait):
                 self._attempted = None
                 empty_at, self.throttled = error.log_index, error.detail in _THROTTLING
                 self.stall = error if error.detail is Obstacle.STALLED else None
-                self.pause = error.hint if error.detail in (Obstacle.PAUSED, Obstacle.PAUSED_GROUP) else ""
+                self.pause = error.hint if error.detail in _LEAVING_JOBS else ""
                 if self.stall:
                     self._engine.note_stall(error.hint)
             finally:

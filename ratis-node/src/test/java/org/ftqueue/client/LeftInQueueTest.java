@@ -53,6 +53,17 @@ class LeftInQueueTest extends WorkerFixture {
     }
 
     @Test
+    void aWorkerThatEndsAtAHeldGroupSaysSo() {
+        order(new QueueCommand.Push(
+                QUEUE, List.of(Item.of("bad"), Item.of("next")), PushOptions.NONE.inGroup(Label.of("g"))));
+        work(JOBS.withUntilEmpty(), 0, item -> {
+            throw new PermanentFailureException("no address");
+        });
+        cluster.pass(SECOND);
+        assertThat(heard).anyMatch(line -> line.contains("although jobs may wait") && line.contains("dead letter"));
+    }
+
+    @Test
     void aWorkerThatEndsNamesThePausedOneOfItsQueues() {
         WorkOptions both = WorkOptions.of("results", "jobs").withUntilEmpty();
         push("a");

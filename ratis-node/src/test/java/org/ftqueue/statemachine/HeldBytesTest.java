@@ -268,6 +268,14 @@ class HeldBytesTest {
             all.put(
                     "leased groups named by " + length,
                     groups.andThen(test -> test.apply(new Take(List.of(JOBS), MANY, HOUR))));
+            Consumer<HeldBytesTest> held = groups.andThen(test -> {
+                test.apply(new Take(List.of(JOBS), MANY, HOUR));
+                times(MANY, i -> test.apply(new QueueCommand.Reject(new Lease(1, i, 1))));
+            });
+            all.put("held groups named by " + length, held);
+            all.put(
+                    "dead letters that are back in groups named by " + length,
+                    held.andThen(test -> test.apply(new QueueCommand.Move(QueueRef.of(2), JOBS, MANY))));
             all.put("items that wait behind a group named by " + length, test -> {
                 test.apply(new Push(JOBS, items(MANY, 1), PushOptions.NONE.inGroup(Label.of(name(0, length)))));
                 test.apply(new Take(List.of(JOBS), 1, HOUR));

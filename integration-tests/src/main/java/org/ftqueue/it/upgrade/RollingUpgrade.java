@@ -81,6 +81,7 @@ final class RollingUpgrade implements AutoCloseable {
     private final Operator operator;
     private final ClientOptions options;
     private final TypedCommands commands;
+    private final EarlierFailures failures;
 
     /**
      * Starts the nodes of the release. Does not wait for them.
@@ -98,6 +99,7 @@ final class RollingUpgrade implements AutoCloseable {
         this.operator = new Operator(cluster);
         this.options = ClientOptions.of(cluster.addresses()).withDeadline(DEADLINE);
         this.commands = new TypedCommands(cluster, TYPED);
+        this.failures = new EarlierFailures(commands, options);
     }
 
     /** Enough that something is always on its way, and little enough that starting nodes have a processor. */
@@ -115,6 +117,7 @@ final class RollingUpgrade implements AutoCloseable {
                 WorkLoad work = WorkLoad.start(WORKERS, options, workRecorder, recorder, random.nextLong());
                 JobLoad jobs = startJobs()) {
             commands.run(current);
+            failures.leave(release);
             besideApplications(this::replaceOneByOne);
             commands.run(release);
             besideApplications(() -> {
@@ -126,6 +129,7 @@ final class RollingUpgrade implements AutoCloseable {
                     raiseLevel();
                 }
             });
+            failures.finish(release, current);
             progress.accept("letting the clients finish");
             work.finish();
             load.finish();
@@ -147,6 +151,7 @@ final class RollingUpgrade implements AutoCloseable {
             client.perform(new Operation.Create(Integer.toString(APPLICATION))).join();
             Stream.of(TYPED, "java.jobs", "java.results", "python.jobs", "python.results")
                     .forEach(client::create);
+            EarlierFailures.QUEUES.forEach(client::create);
         }
     }
 

@@ -63,7 +63,8 @@ final class TypedCommands {
         }
     }
 
-    private void require(Distribution version, String answer, String... commands) {
+    /** @throws IllegalStateException unless the commands succeed, and their output ends with this answer */
+    void require(Distribution version, String answer, String... commands) {
         FtqCommand.Ended ended = run(version, commands);
         if (ended.code() != 0 || !ended.out().endsWith(answer)) {
             throw new IllegalStateException(
