@@ -634,15 +634,15 @@ tests:
           - exp_labels: {job: 'ftqueue', severity: 'warning'}
             exp_annotations:
               summary: "Schedules of cluster ftqueue cannot push"
-              description: "Read why with 'ftq doctor' or 'ftq schedule list', and fix that; missed runs are not repeated."
+              description: "Read why with 'ftq doctor' or 'ftq schedule list', and fix that; the cluster then pushes the latest missed run."
       - {eval_time: 20m, alertname: FtqueueSchedulesFail, exp_alerts: []}
       - eval_time: 12m
         alertname: FtqueueBatchesBlocked
         exp_alerts:
           - exp_labels: {job: 'ftqueue', severity: 'warning'}
             exp_annotations:
-              summary: "Batches of cluster ftqueue cannot push their follow-ups"
-              description: "Read why with 'ftq doctor' or 'ftq batch list', and fix that; the cluster keeps trying."
+              summary: "Batches of cluster ftqueue are blocked"
+              description: "Read why with 'ftq doctor'. Retry dead members or fix the rejection; 'ftq batch close NAME --always' or 'ftq batch remove NAME' also ends the wait."
       - {eval_time: 7m, alertname: FtqueueBatchesBlocked, exp_alerts: []}
       - {eval_time: 20m, alertname: FtqueueBatchesBlocked, exp_alerts: []}
   # Four queues stand still from the start. The follower's series, the pause and the first run of unknown length raise no alert.

@@ -261,10 +261,11 @@ groups:
   - name: ftqueue-queues
     rules:
       # Only the leader sees all workers and refusals. A pause is on purpose. A run of unknown length gets the default timeout of workers.
+      # A blocked batch has an alert of its own.
       - alert: FtqueueQueueStuck
         expr: >-
           max by (job, queue) (
-          (ftqueue_queue_standstill_seconds{cause!~"paused|groupPaused|running"} > 900
+          (ftqueue_queue_standstill_seconds{cause!~"paused|groupPaused|running|batchBlocked"} > 900
           or ftqueue_queue_standstill_seconds{cause="running"} > 3600)
           and on (job, instance) ftqueue_raft_role{role="leader"} == 1)
         labels: {severity: warning}
@@ -363,12 +364,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Schedules of cluster {{ $labels.job }} cannot push
-          description: Read why with 'ftq doctor' or 'ftq schedule list', and fix that; missed runs are not repeated.
+          description: Read why with 'ftq doctor' or 'ftq schedule list', and fix that; the cluster then pushes the latest missed run.
 
       - alert: FtqueueBatchesBlocked
         expr: max by (job) (ftqueue_blocked_batches) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Batches of cluster {{ $labels.job }} cannot push their follow-ups
-          description: Read why with 'ftq doctor' or 'ftq batch list', and fix that; the cluster keeps trying.
+          summary: Batches of cluster {{ $labels.job }} are blocked
+          description: Read why with 'ftq doctor'. Retry dead members or fix the rejection; 'ftq batch close NAME --always' or 'ftq batch remove NAME' also ends the wait.

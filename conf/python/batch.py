@@ -21,7 +21,7 @@ with ftqueue.connect(timeout=300) as client:
         client.work("mails", send, parallel=64, lease=5, grace=20)
     else:
         name = f"mailing-{uuid.uuid4()}"
-        client.batches.open(name, "reports", sys.argv[1])
+        client.batches.open(name, "reports", sys.argv[1], always=True)  # The report also counts the failures.
         with open(sys.argv[1], "rb") as file:
             while lines := [line.strip() for line in islice(file, 1000)]:
                 client.push("mails", *lines, batch=name)

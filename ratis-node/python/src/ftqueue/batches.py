@@ -24,8 +24,12 @@ class _AsyncClient(Awaiting, Protocol):
     def _read_at_end(self, subject: _ends.Subject[T], wait: Duration) -> Awaitable[T]: ...
 
 
+def _close(name: str, always: bool) -> Command[bool]:
+    return commands.close_batch_always(name) if always else commands.close_batch(name)
+
+
 class Batches:
-    """Has the cluster push a follow-up when all members of a batch have ended. `push(..., batch=name)` adds members."""
+    """Has the cluster push a follow-up when all members of a batch are done. `push(..., batch=name)` adds members."""
 
     def __init__(self, client: _Client) -> None:
         self._client = client
@@ -34,16 +38,20 @@ class Batches:
     remove = _blocking(commands.remove_batch)
     list = _blocking_list(_listings.batches)
 
-    def close(self, /, name: str) -> bool:
-        """Says that the producer has no more members. Returns False if the batch was no longer open.
+    def close(self, /, name: str, *, always: bool = False) -> bool:
+        """Says that the producer has no more members. Returns False if that changes nothing.
 
+        With `always`, the follow-up comes even if members have failed, which ends the wait of a blocked batch.
         Raises RuntimeError in a handler whose pushes have yet to add members; that needs `item.close_batch`.
         """
         check_close(name)
-        return self._execute(commands.close_batch(name))
+        return self._execute(_close(name, always))
 
     def show(self, name: str, *, wait: Duration = 0) -> BatchInfo:
-        """Returns the progress as soon as the batch is finished, or else after `wait`. May be rejected with NO_SUCH_BATCH."""
+        """Returns the progress as soon as the batch is finished or blocked by its members, or else after `wait`.
+
+        May be rejected with NO_SUCH_BATCH.
+        """
         return self._client._read_at_end(_ends.of_batch(name), wait)
 
     def _execute(self, command: Command[T]) -> T:
@@ -60,10 +68,10 @@ class AsyncBatches:
     remove = _awaitable(commands.remove_batch)
     list = _awaitable_list(_listings.batches)
 
-    async def close(self, /, name: str) -> bool:
+    async def close(self, /, name: str, *, always: bool = False) -> bool:
         """See `Batches.close`."""
         check_close(name)
-        return await self._execute(commands.close_batch(name))
+        return await self._execute(_close(name, always))
 
     async def show(self, name: str, *, wait: Duration = 0) -> BatchInfo:
         """See `Batches.show`."""

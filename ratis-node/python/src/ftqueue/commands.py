@@ -452,10 +452,12 @@ def open_batch(
     within: Duration = timedelta(days=30),
     parent: str | None = None,
     group: str | None = None,
+    always: bool = False,
 ) -> Command[bool]:
-    """Opens a batch. When it is closed and no member is pending, or after `within`, the cluster pushes `item` to `label`, once.
+    """Opens a batch. When it is closed and all members are done, the cluster pushes `item` to `label`, once.
 
-    That follow-up is a member of `parent`, and has the tenant `group`.
+    That follow-up is a member of `parent`, and has the tenant `group`. If members fail, or after `within`, the batch is blocked.
+    With `always`, the follow-up comes in these cases too.
     Returns False if an equal batch exists; a different one gives BATCH_CONFLICT.
     """
     if parent == name:
@@ -463,12 +465,19 @@ def open_batch(
     millis = _within("within in milliseconds", _millis("within", within), 1, 366 * 86_400_000)
     fields = _label(name, "batch name") + _label(label) + _small_item(item) + struct.pack(">Q", millis)
     fields += sized(1, _optional(parent, "batch name"))
+    if not always:
+        return Command(b"\x56" + fields + (b"\x00" if group is None else _label(group, "group")), _replies.changed)
     return Command(b"\x22" + fields if group is None else b"\x27" + fields + _label(group, "group"), _replies.changed)
 
 
 def close_batch(name: str) -> Command[bool]:
     """Says that the producer has no more members; their workers can still add some. Returns False if it was no longer open."""
     return Command(b"\x23" + _label(name, "batch name"), _replies.changed)
+
+
+def close_batch_always(name: str) -> Command[bool]:
+    """Closes a batch, also a blocked one, and lets its follow-up come as with `always`. Returns False if that changes nothing."""
+    return Command(b"\x57" + _label(name, "batch name"), _replies.changed)
 
 
 def remove_batch(name: str) -> Command[None]:

@@ -165,7 +165,7 @@ class QueuedItem:
 
 @dataclass(frozen=True, kw_only=True)
 class BatchInfo:
-    """The progress of a batch. The counts no longer change once it is blocked or finished."""
+    """The progress of a batch. The counts no longer change once the cluster has tried to push its follow-up."""
 
     name: str
     state: BatchState
@@ -175,10 +175,17 @@ class BatchInfo:
     #: The queue of the follow-up.
     queue: str
     parent: str | None
-    #: Until the follow-up comes anyway; 0 unless the batch is open or closed.
+    #: Until its time limit; 0 unless the batch is open or closed.
     time_left: timedelta
     timed_out: bool
     #: The id of the follow-up, once that is pushed.
     follow_up: str | None
-    #: Why the follow-up cannot be pushed; empty unless the batch is blocked.
+    #: Why the batch is blocked; otherwise empty.
     failure: str
+    #: Whether the follow-up also comes if members have failed, and at the time limit.
+    always: bool = False
+
+    @property
+    def blocked_by_members(self) -> bool:
+        """Whether it is blocked by failed members or its time limit, and not by a rejection of its follow-up."""
+        return self.state == "blocked" and not self.always and (self.failed > 0 or self.timed_out)

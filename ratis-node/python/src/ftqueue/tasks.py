@@ -41,7 +41,7 @@ class _Store(_Jobs, Protocol):
 
     def push(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed: ...
 
-    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None: ...
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None, always: bool = False) -> None: ...
 
     def close_batch(self, name: str) -> None: ...
 
@@ -278,11 +278,22 @@ class Task(Generic[P, R]):
 
     @contextmanager
     def after_batch(self, batch: str, /, *args: P.args, **kwargs: P.kwargs) -> Iterator[str]:
-        """Opens a batch whose follow-up is this call, and yields its name. The block closes it, unless the block raises."""
+        """Opens a batch whose follow-up is this call, and yields its name. The block closes it, unless the block raises.
+
+        The call runs only if all members are done.
+        """
+        yield from self._batch(batch, self.body(*args, **kwargs), always=False)
+
+    @contextmanager
+    def after_batch_always(self, batch: str, /, *args: P.args, **kwargs: P.kwargs) -> Iterator[str]:
+        """As `after_batch`, but the call also runs if members have failed, and after 30 days."""
+        yield from self._batch(batch, self.body(*args, **kwargs), always=True)
+
+    def _batch(self, batch: str, body: bytes, *, always: bool) -> Iterator[str]:
         if self._options.keys() - {"group"}:
             raise ValueError("the follow-up of a batch has no options but its group; leave the others out of using")
         store = self._tasks._store
-        store.open_batch(batch, self.queue, self.body(*args, **kwargs), with_inherited_group(self._options).get("group"))
+        store.open_batch(batch, self.queue, body, with_inherited_group(self._options).get("group"), always)
         yield batch
         store.close_batch(batch)
 

@@ -266,8 +266,20 @@ class BatchTest(WithJobs):
         self.assert_rejected("NO_SUCH_BATCH", batches.show, parent, wait=1000)
 
     def test_a_batch_ends_at_its_time_limit(self):
-        self.client.batches.open(self.name, self.reports, "", within=0.2)
-        self.assertTrue(self.finished().timed_out)
+        self.client.batches.open(self.name, self.reports, "", within=0.2, always=True)
+        batch = self.finished()
+        self.assertEqual((batch.state, batch.timed_out), ("finished", True))
+
+    def test_a_dead_member_blocks_its_batch_and_ends_the_wait(self):
+        batches = self.client.batches
+        batches.open(self.name, self.reports, "")
+        self.push("a", batch=self.name)
+        batches.close(self.name)
+        self.client.reject(self.client.take(self.jobs)[0])
+        batch = self.finished()
+        self.assertEqual((batch.state, batch.failure, self.client.size(self.reports)), ("blocked", "1 member has failed", 0))
+        self.assertEqual([batches.close(self.name, always=True) for _ in "12"], [True, False])
+        self.assertEqual(self.client.take(self.reports)[0].attributes["failed"], "1")
 
     def test_a_blocked_batch_says_why_and_is_waited_for(self):
         batches = self.client.batches

@@ -161,7 +161,7 @@ class Cases:
 
     def step_member(self, job):
         self.client.create("follow-ups")
-        self.client.batches.open(batch := uuid.uuid4().hex, "follow-ups", "")
+        self.client.batches.open(batch := uuid.uuid4().hex, "follow-ups", "", always=True)
         self.jobs[job] = self.client.push(self.queue, job, batch=batch, ids=True).ids[0]
         self.client.batches.close(batch)
 

@@ -19,7 +19,7 @@ class GroupBytesTest(unittest.TestCase):
             "command-resume-group": commands.resume_group(1, "acme"),
             "command-purge-group": _group_steps.purge_group(1, "acme"),
             "command-move-group": _group_steps.move_group(1, "acme", to=2).decode(golden("reply-group-step")).next,
-            "command-open-batch-in-group": commands.open_batch("b", "jobs", "ok", within=60, group="acme"),
+            "command-open-batch-in-group": commands.open_batch("b", "jobs", "ok", within=60, group="acme", always=True),
             "query-groups": commands.groups(1),
         }.items():
             self.assertEqual(command.encoded, golden(name), name)

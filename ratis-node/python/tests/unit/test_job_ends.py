@@ -17,7 +17,7 @@ from tests import LIMIT, eventually, start_python
 from tests.clock import virtual_clock
 from tests.unit.test_worker import ACK, EXTEND, GIVE_BACK, TAKE, TRANSACTION, WithEndlessQueue
 
-PUSH, PUSH_WITH_OPTIONS, OPEN_BATCH, CLOSE_BATCH, COUNTED, UNCOUNTED = 0x03, 0x10, 0x22, 0x23, 1, 2
+PUSH, PUSH_WITH_OPTIONS, OPEN_BATCH, CLOSE_BATCH, COUNTED, UNCOUNTED = 0x03, 0x10, 0x56, 0x23, 1, 2
 MODES = ("threads", "tasks", "processes")
 PROGRAM = """
 import asyncio, time

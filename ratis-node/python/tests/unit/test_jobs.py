@@ -29,7 +29,9 @@ class JobBytesTest(unittest.TestCase):
             "command-give-back-forgetting": commands.release(LEASE, delay=5, reason="boom", forget_calls=True),
             "command-keep-done": commands.configure(1, keep_done=60),
             "command-push-unique": commands.push(1, "ok", unique="k", replace=True, batch="b"),
-            "command-open-batch": commands.open_batch("b", "jobs", "ok", within=60, parent="p"),
+            "command-open-batch": commands.open_batch("b", "jobs", "ok", within=60, parent="p", always=True),
+            "command-open-batch-all-done": commands.open_batch("b", "jobs", "ok", within=60, parent="p", group="acme"),
+            "command-close-batch-always": commands.close_batch_always("b"),
             "command-close-batch": commands.close_batch("b"),
             "command-remove-batch": commands.remove_batch("b"),
             "query-show-batch": commands.show_batch("b"),
@@ -37,6 +39,11 @@ class JobBytesTest(unittest.TestCase):
             "query-describe": commands.details("jobs"),
         }.items():
             self.assertEqual(pickle.loads(pickle.dumps(command)).encoded, golden(name), name)
+
+    def test_a_batch_that_its_members_block(self):
+        batch = commands.show_batch("b").decode(golden("reply-batch-blocked"))
+        self.assertEqual((batch.always, batch.blocked_by_members, batch.failure), (False, True, "1 member has failed"))
+        self.assertTrue(commands.show_batch("b").decode(golden("reply-batch")).always)
 
     def test_details_without_outcomes(self):
         queue = commands.details(1).decode(golden("reply-description"))

@@ -180,6 +180,18 @@ class InMemoryTest(WithTasks):
             split.using(batch=batch).enqueue()
         self.assertEqual((self.jobs.run(), self.calls), (3, ["member", "follow-up"]))
 
+    def test_only_a_follow_up_that_comes_always_runs_after_a_dead_member(self):
+        @self.tasks.task
+        def fail():
+            raise ValueError("no page")
+
+        for opening, name in ((self.echo.after_batch, "blocked"), (self.echo.after_batch_always, "always")):
+            with opening(name, name) as batch:
+                fail.using(batch=batch).enqueue()
+            self.assertRaises(ValueError, self.jobs.run)
+            self.jobs.run()
+        self.assertEqual(self.calls, ["always"])
+
 
 class CommandTest(unittest.TestCase):
     def python(self, *arguments, source="import ftqueue\napp = ftqueue.Tasks()\n@app.task\ndef f(): pass\nprint(f.name)"):

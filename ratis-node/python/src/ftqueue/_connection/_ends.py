@@ -1,4 +1,7 @@
-"""Waits until an item is done, dead or cancelled, or a batch is finished. Between its reads, a wait adds nothing to the log."""
+"""Waits until an item is done, dead or cancelled, or a batch is finished or blocked by its members.
+
+Between its reads, a wait adds nothing to the log.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -28,7 +31,7 @@ def of_item(queue: Queue, item_id: str) -> Subject[QueuedItem]:
 
 
 def of_batch(name: str) -> Subject[BatchInfo]:
-    return Subject(commands.show_batch(name), lambda batch: batch.state == "finished")
+    return Subject(commands.show_batch(name), lambda batch: batch.state == "finished" or batch.blocked_by_members)
 
 
 class EndWait(NodeWait, Generic[T]):

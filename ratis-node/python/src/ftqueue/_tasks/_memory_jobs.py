@@ -32,8 +32,8 @@ class MemoryJobs:
         self._items: dict[str, QueuedItem] = {}
         #: The options of each job that has not run, by its id.
         self._waiting: dict[str, Mapping[str, Any]] = {}
-        #: The queue and the body of the follow-up of each unfinished batch.
-        self._follow_ups: dict[str, tuple[str, bytes, str | None]] = {}
+        #: The queue, the body and the group of the follow-up of each unfinished batch, and whether it comes always.
+        self._follow_ups: dict[str, tuple[str, bytes, str | None, bool]] = {}
         self._closed: set[str] = set()
 
     @property
@@ -96,20 +96,23 @@ class MemoryJobs:
                 self._items[id] = replace(item, state="cancelled")
             return item.state
 
-    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None:
-        self._follow_ups[name] = queue, body, group
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None, always: bool = False) -> None:
+        self._follow_ups[name] = queue, body, group, always
 
     def close_batch(self, name: str) -> None:
         self._closed.add(name)
 
     def _next(self) -> QueuedItem | None:
         with self._lock:
-            if self._closed and not self._waiting:
+            while self._closed and not self._waiting:
                 name = self._closed.pop()
                 states = [item.state for item in self._items.values() if item.batch == name]
                 counts = {"batch": name, "done": str(states.count("done")), "failed": str(len(states) - states.count("done"))}
-                queue, body, group = self._follow_ups.pop(name)
-                self.push(queue, body, {"attributes": counts, "group": group})
+                queue, body, group, always = self._follow_ups[name]
+                # Otherwise the batch is blocked for good, since nothing is retried.
+                if always or counts["failed"] == "0":
+                    del self._follow_ups[name]
+                    self.push(queue, body, {"attributes": counts, "group": group})
             if not self._waiting:
                 return None
             del self._waiting[id := next(iter(self._waiting))]

@@ -67,9 +67,9 @@ class TaskQueues:
                 self.client.configure(queue, keep_done=self._keep_done)
         return self.client.cancel(queue, id)[0]
 
-    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None) -> None:
+    def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None, always: bool = False) -> None:
         self._create_if_missing(queue)
-        self.client.batches.open(name, queue, body, group=group)
+        self.client.batches.open(name, queue, body, group=group, always=always)
 
     def close_batch(self, name: str) -> None:
         self.client.batches.close(name)

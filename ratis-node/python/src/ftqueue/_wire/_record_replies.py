@@ -28,7 +28,7 @@ _MAX_ITEMS, _MAX_BYTES, _RATE, _MAX_LEASED, _KEEP_DONE, _OUTCOMES = 1, 2, 3, 4, 
 _FAIR, _GROUP_MAX_LEASED, _GROUP_RATE, _GROUP_MAX_ITEMS, _GROUPS, _CANCELLATIONS = 6, 7, 8, 9, 33, 40
 _SKIP_DEAD = 12
 _PUSHED_AT, _DUE_AT, _EXPIRES_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _DONE_AT, _RESULT_BYTES, _CANCELLED = range(1, 11)
-_FOLLOW_UP, _WHY_BLOCKED = 1, 2
+_FOLLOW_UP, _WHY_BLOCKED, _ONLY_IF_DONE = 1, 2, 4
 _PRIORITY, _GROUP_PAUSED = 3, 4
 
 
@@ -146,6 +146,7 @@ def read_batch(reader: Reader) -> BatchInfo:
         timed_out=bool(timed_out),
         follow_up=_item_id(*_replies.LEASE.unpack(tags[_FOLLOW_UP])) if _FOLLOW_UP in tags else None,
         failure=_text(tags, _WHY_BLOCKED) or "",
+        always=_ONLY_IF_DONE not in tags,
     )
 
 

@@ -136,6 +136,7 @@ final class BinaryMessages {
                         new BatchDefinition(Label.of("b"), Label.of("no such queue"), new byte[1]).inBatch(NO_BATCH)),
                 new QueueCommand.CloseBatch(NO_BATCH),
                 new SendOnce(7, 1, false),
+                new QueueCommand.CloseBatchAlways(NO_BATCH),
                 new QueueCommand.RemoveBatch(NO_BATCH),
                 new QueueCommand.SetGroup(
                         NO_QUEUE,

@@ -40,6 +40,7 @@ final class AuditedCommands {
             "pause-schedule",
             "resume-schedule",
             "remove-batch",
+            "close-batch-always",
             "delete",
             "cancel",
             "retry",

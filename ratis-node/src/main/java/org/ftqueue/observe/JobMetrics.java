@@ -51,7 +51,10 @@ final class JobMetrics {
         gauge("done_items", "Done items that all queues keep", jobs.outcomes().done());
         gauge("failing_schedules", "Schedules whose last push was rejected", jobs.failingSchedules());
         gauge("unfinished_batches", "Batches that are open, closed or blocked", jobs.unfinishedBatches());
-        gauge("blocked_batches", "Batches whose follow-up was rejected", jobs.blockedBatches());
+        gauge(
+                "blocked_batches",
+                "Batches that are blocked by failed members, their time limit or a rejected follow-up",
+                jobs.blockedBatches());
         return metrics;
     }
 

@@ -243,7 +243,7 @@ public final class RecoveryPlan {
             state.restoredQueues()
                     .empty(label, timers)
                     .forEach(batch -> notes.add("Batch '" + batch
-                            + "' counts its jobs in that queue as failed, and its follow-up does not wait for them."));
+                            + "' counts its jobs in that queue as failed, so only 'always' lets its follow-up run."));
         }
         return notes;
     }

@@ -1,5 +1,6 @@
 package org.ftqueue.schedule;
 
+import java.time.Instant;
 import java.util.Optional;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.ScheduleDefinition;
@@ -60,6 +61,31 @@ public record StoredSchedule(
     public StoredSchedule resumeAt(long nowMillis) {
         Progress skipped = progress.resumedAt(nowMillis);
         return new StoredSchedule(definition, creator, addedNanos, skipped, pushes, failures, last, fromFile, false);
+    }
+
+    /** Returns the due time whose push was rejected, unless a later due time or a pause has followed it. */
+    public Optional<Instant> rejectedDue() {
+        return last.filter(run -> isFailing())
+                .map(ScheduleInfo.Run::due)
+                .filter(due -> progress.cursorMillis() <= due.toEpochMilli());
+    }
+
+    /**
+     * Returns the schedule after a further attempt for {@link #rejectedDue}. That due time counts as one failure, however often it is tried.
+     *
+     * @param stored whether the attempt has stored an item
+     */
+    public StoredSchedule afterRetry(ScheduleInfo.Run result, boolean stored) {
+        return new StoredSchedule(
+                definition,
+                creator,
+                addedNanos,
+                progress,
+                pushes + (stored ? 1 : 0),
+                failures,
+                Optional.of(result),
+                fromFile,
+                paused);
     }
 
     /** Returns whether it runs, and its last push was rejected. */

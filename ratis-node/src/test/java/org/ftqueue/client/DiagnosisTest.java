@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Fairness;
@@ -131,6 +132,15 @@ class DiagnosisTest {
                         "groupPaused",
                         "group 'acme' is paused with 2 jobs",
                         Stage::pauseOneGroup),
+                stuck(
+                        "a blocked batch beside jobs that finish",
+                        "batchBlocked",
+                        "was not closed within its time limit; let its members finish, and close it; 'ftq batch close --always b'",
+                        stage -> stage.apply(new QueueCommand.OpenBatch(
+                                        new BatchDefinition(Label.of("b"), Label.of("jobs"), new byte[1])
+                                                .within(Duration.ofSeconds(1))))
+                                .work(500)
+                                .pushEvery(SECOND, PushOptions.NONE)),
                 stuck(
                         "a hung job at the limit",
                         "maxLeased",

@@ -42,7 +42,7 @@ final class BatchUser {
             client.insist(new QueueCommand.Create(FOLLOW_UPS));
             open(named(ALL));
             open(named(EMPTY));
-            open(named(FORGOTTEN).within(Duration.ofMillis(Run.QUIET_MILLIS - 5_000)));
+            open(named(FORGOTTEN).withAlways().within(Duration.ofMillis(Run.QUIET_MILLIS - 5_000)));
             jobs.forEach(each -> open(named(each.queue())
                     .inBatch(ALL)
                     .within(Duration.ofMillis(each.tracking().batchMillis()))));
@@ -86,8 +86,18 @@ final class BatchUser {
     /** To be called when the queues of the jobs and of their results are empty. */
     void checkAllFinished() {
         if (!jobs.isEmpty()) {
-            jobs.forEach(each -> consumeFollowUpOf(each.queue()));
+            for (Conditions.Jobs each : jobs) {
+                pushIfMembersHaveFailed(each.queue());
+                consumeFollowUpOf(each.queue());
+            }
             consumeFollowUpOf(ALL);
+        }
+    }
+
+    private void pushIfMembersHaveFailed(Label name) {
+        if (model.hasFailedMembers(name)) {
+            client.call(new Query.ShowBatch(name));
+            client.insist(new QueueCommand.CloseBatchAlways(name));
         }
     }
 

@@ -213,8 +213,9 @@ class FullClusterTest {
     @EnumSource
     void followUpsComeEvenToTheFullQueue(Resource resource) {
         BatchDefinition batch = new BatchDefinition(Label.of("b"), FullCluster.LABEL, new byte[1_000]);
-        BatchDefinition late =
-                new BatchDefinition(Label.of("late"), FullCluster.LABEL, new byte[1_000]).within(Duration.ofMinutes(5));
+        BatchDefinition late = new BatchDefinition(Label.of("late"), FullCluster.LABEL, new byte[1_000])
+                .withAlways()
+                .within(Duration.ofMinutes(5));
         FullCluster full = new FullCluster(
                 resource,
                 new QueueCommand.OpenBatch(batch),

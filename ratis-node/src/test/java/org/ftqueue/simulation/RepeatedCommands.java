@@ -127,6 +127,10 @@ final class RepeatedCommands {
             openBatch(full, round);
             full.succeeds(new QueueCommand.CloseBatch(Label.of(round)));
         });
+        ROUNDS.put(QueueCommand.CloseBatchAlways.class, (full, round) -> {
+            openBatch(full, round);
+            full.succeeds(new QueueCommand.CloseBatchAlways(Label.of(round)));
+        });
         plain(round -> new QueueCommand.RemoveBatch(Label.of(round)));
         ROUNDS.put(
                 SendOnce.class,

@@ -85,6 +85,7 @@ final class WaysOut {
         for (int i = leases.size() - 1; i >= 0; i--) {
             requireSpaceFor(SETTLEMENTS.get(i).apply(leases.get(i), largest));
         }
+        requireSpaceFor(new QueueCommand.CloseBatchAlways(LABEL));
         requireSpaceFor(new QueueCommand.RemoveBatch(LABEL));
         requireSpaceFor(new QueueCommand.PauseSchedule("ways-out"));
         requireSpaceFor(new QueueCommand.RemoveSchedule("ways-out"));

@@ -103,11 +103,12 @@ final class CommandsAtLimits {
         return List.of(
                 () -> QueueCommand.Configure.keepDone(QUEUE, PushOptions.MAX_MILLIS),
                 () -> new QueueCommand.OpenBatch(new BatchDefinition(
-                        LONGEST,
-                        LONGEST,
-                        new byte[BatchDefinition.MAX_ITEM_BYTES],
-                        PushOptions.MAX_MILLIS,
-                        Optional.empty())),
+                                LONGEST,
+                                LONGEST,
+                                new byte[BatchDefinition.MAX_ITEM_BYTES],
+                                PushOptions.MAX_MILLIS,
+                                Optional.empty())
+                        .withAlways()),
                 () -> new Push(QUEUE, List.of(new byte[0]), member),
                 () -> new Push(QUEUE, List.of(new byte[Item.MAX_BYTES]), member.withAttributes(LARGEST_ATTRIBUTES)),
                 () -> new QueueCommand.CloseBatch(LONGEST),

@@ -307,6 +307,100 @@ class SchedulesTest {
         assertThat(pushedHours()).containsExactly(3L);
     }
 
+    /** Lets a second pass, and adds the entry that a leader orders while the state needs time. */
+    private void tick() {
+        assertThat(cluster.rig.queues.needsTime()).isTrue();
+        cluster.after(Duration.ofSeconds(1));
+        order(List.of());
+    }
+
+    @Test
+    void theLatestRejectedDueTimeIsPushedWhenItCanBeAndNeedsNoEntriesUntilThen() throws IOException {
+        cluster = ItemRig.at(Level.NINTH);
+        add(HOURLY);
+        cluster.apply(new QueueCommand.Destroy(JOBS, false));
+        lead(ofMinutes(130));
+        cluster.apply(Rig.create("other"));
+        tick();
+        assertThat(cluster.rig.queues.needsTime()).isFalse();
+        assertThat(steps()).isEmpty();
+        elect(Duration.ZERO);
+
+        cluster.apply(Rig.create("jobs"));
+        tick();
+        assertThat(pushedHours()).containsExactly(2L);
+        assertThat(cluster.rig.queues.needsTime()).isFalse();
+        assertThat(listed().get(0)).returns(1L, ScheduleInfo::pushes).returns(2L, ScheduleInfo::failures);
+        assertThat(lastFailure()).isEmpty();
+        lead(ofHours(1));
+        assertThat(pushedHours()).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void aRejectedDueTimeWaitsForSpaceAndForARight() {
+        cluster = ItemRig.at(Level.NINTH);
+        enableAccessControl();
+        grant("ann", "manage,push", "jobs");
+        cluster.as("ann");
+        add(HOURLY);
+        cluster.as("root").apply(new QueueCommand.SetLimits(new QueueLimits(9, 1, 1_000)));
+        lead(ofHours(2));
+        assertThat(lastFailure()).endsWith("(LIMIT_EXCEEDED)");
+        cluster.apply(new AccessCommand.Revoke("ann", Rights.parse("push"), Optional.empty()));
+        cluster.apply(new QueueCommand.Pop(JOBS, 1, false));
+        tick();
+        assertThat(lastFailure()).endsWith("(ACCESS_DENIED)");
+
+        grant("ann", "push", "jobs");
+        tick();
+        assertThat(pushedHours()).containsExactly(2L);
+    }
+
+    @Test
+    void aPauseDropsARejectedDueTime() {
+        cluster = ItemRig.at(Level.NINTH);
+        add(HOURLY);
+        cluster.apply(new QueueCommand.Destroy(JOBS, false));
+        lead(ofHours(1));
+        pause();
+        cluster.apply(Rig.create("jobs"));
+        lead(ofMinutes(10));
+        resume();
+        lead(ofHours(1));
+        assertThat(pushedHours()).containsExactly(2L);
+    }
+
+    @Test
+    void aRunThatIsSkippedForItsUniqueKeyDoesNotStayDue() {
+        cluster = ItemRig.at(Level.NINTH);
+        cluster.apply(new AddSchedule(schedule("report", HOURLY, "x").unique(), false));
+        lead(ofHours(2));
+        cluster.apply(new QueueCommand.Pop(JOBS, 1, false));
+        lead(ofMinutes(30));
+        assertThat(pushed()).isEmpty();
+    }
+
+    @Test
+    void aQueueWithAScheduleOrKeptJobsIsNotEmptyFromLevelNineOn() {
+        QueueCommand destroy = new QueueCommand.Destroy(JOBS, true);
+        cluster = ItemRig.at(Level.EIGHTH);
+        add(HOURLY);
+        cluster.apply(destroy);
+
+        cluster = ItemRig.at(Level.NINTH);
+        add(HOURLY);
+        pause();
+        cluster.assertRefuses(destroy, Reason.QUEUE_NOT_EMPTY, "a schedule pushes to queue 'jobs'");
+        resume();
+        lead(ofHours(1));
+        cluster.apply(new RemoveSchedule("report"));
+        cluster.apply(QueueCommand.Configure.keepDone(JOBS, 60_000));
+        cluster.apply(new QueueCommand.Acknowledge(cluster.take(JOBS).lease()));
+        cluster.assertRefuses(destroy, Reason.QUEUE_NOT_EMPTY, "keeps 1 finished job");
+        lead(ofMinutes(10));
+        cluster.apply(destroy);
+    }
+
     private void grant(String name, String rights, String pattern) {
         cluster.as("root").apply(new AccessCommand.Grant(new AccessGrant(name, Rights.parse(rights), pattern)));
     }
@@ -350,7 +444,7 @@ class SchedulesTest {
         cluster.apply(Rig.create("reports"));
         Label reports = Label.of("reports");
         cluster.apply(new QueueCommand.OpenBatch(
-                new BatchDefinition(Label.of("import"), reports, Item.of("x"), 60_000, Optional.empty())));
+                new BatchDefinition(Label.of("import"), reports, Item.of("x"), 60_000, Optional.empty()).withAlways()));
         enableAccessControl();
         elect(Duration.ZERO);
         cluster.as("root");

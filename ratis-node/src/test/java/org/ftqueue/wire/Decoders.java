@@ -70,7 +70,7 @@ enum Decoders {
             "ItemCodec.decodeStatus",
             ItemCodec::decodeStatus,
             Stream.of("reply-item-done", "reply-item-member", "reply-item-checkpoints", "reply-item-cancelled")),
-    BATCH("BatchCodec.decodeInfo", BatchCodec::decodeInfo, Stream.of("reply-batch")),
+    BATCH("BatchCodec.decodeInfo", BatchCodec::decodeInfo, Stream.of("reply-batch", "reply-batch-blocked")),
     BATCHES("BatchCodec.decodePage", BatchCodec::decodePage, Stream.of("reply-batches")),
     GROUPS("GroupCodec.decodePage", GroupCodec::decodePage, Stream.of("reply-groups", "reply-groups-paused")),
     GROUP_STEP("GroupCodec.decodeStep", GroupCodec::decodeStep, Stream.of("reply-group-step")),

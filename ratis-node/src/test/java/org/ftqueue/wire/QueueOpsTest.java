@@ -109,6 +109,7 @@ class QueueOpsTest {
                         "'repair'",
                         "'pause-group'",
                         "'open-batch' with a group",
+                        "'open-batch' without 'always'",
                         "'push'",
                         "'push' with a delay or a key",
                         "'push' with attributes, a time of day or a time to live",

@@ -503,6 +503,8 @@ class ConsoleIT {
         page.click("#batches button", "Close");
         page.await("#batches td", "closed");
         finish(rows, 3, "");
+        page.await("#batches .reason", "1 member has failed");
+        page.click("Push anyway");
         page.await("#batches tr", "finished9 done, 1 failed, 0 pendingpushed");
         page.click("Remove");
         page.await("#batches-news", "there is no batch");

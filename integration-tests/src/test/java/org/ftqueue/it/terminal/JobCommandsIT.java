@@ -287,7 +287,7 @@ class JobCommandsIT {
         done("queue create files");
         done("queue create ends");
         done("batch open whole --then ends whole");
-        done("batch open tree --then ends -42 --within 7d --batch whole");
+        done("batch open tree --then ends -42 --within 7d --batch whole --always");
         assertThat(json("batch open tree --then ends -42 --within 7d --batch whole"))
                 .containsEntry("changed", "false");
         assertOneLine(1, "BATCH_CONFLICT", "batch open tree --then ends other");
@@ -322,6 +322,28 @@ class JobCommandsIT {
         assertThat(done("batch list")).contains("elsewhere").doesNotContain("whole", "unclosed");
         done("batch remove elsewhere");
         assertOneLine(1, "NO_SUCH_BATCH", "batch show tree");
+    }
+
+    @Test
+    void aDeadMemberBlocksItsBatchAndEachCommandSaysHowTheWaitEnds() throws IOException {
+        done("queue create pages");
+        done("queue create books");
+        for (String book : List.of("retried", "forced", "dropped")) {
+            done("batch open " + book + " --then books " + book);
+            done("queue push pages one --batch " + book);
+            done("batch close " + book);
+            done("queue reject pages " + done("queue take pages --lease 1h").split("\t")[0]);
+        }
+        done("batch open healthy --then books healthy");
+        assertOneLine(3, "1 member has failed; retry its dead members", "batch show retried --wait");
+        assertThat(json("queue show books")).containsEntry("diagnosis.cause", "batchBlocked");
+
+        done("batch close --always forced");
+        done("queue move pages.dead pages --count 1");
+        done("queue pop pages");
+        assertThat(done("batch remove --blocked --then books --yes")).isEqualTo("1\n");
+        assertThat(done("queue pop books --count 9")).isEqualTo("forced\nretried\n");
+        assertThat(done("batch remove --then books --yes")).isEqualTo("3\n");
     }
 
     @Test

@@ -175,7 +175,7 @@ final class QueueContract {
         String[] opened = {"queue create followed", "batch open all --then followed x"};
         String remove = "batch remove all";
         String plain = "all\topen\t0\t0\t0\n";
-        String fields = "name state pending done failed queue parent leftMillis timedOut followUp failure";
+        String fields = "name state pending done failed queue parent leftMillis timedOut followUp failure always";
         return Stream.of(
                 answering("batch open", "all --then followed x", "", "name changed position requestId")
                         .after(opened[0])

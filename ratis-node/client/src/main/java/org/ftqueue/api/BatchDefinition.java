@@ -6,19 +6,26 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Names a batch, and the item that the cluster pushes once when all its members have finished: the follow-up.
+ * Names a batch, and the item that the cluster pushes once when all its members are done: the follow-up.
  *
  * @param name         unique in the cluster
  * @param queue        of the follow-up; looked up when the batch ends
  * @param item         the body of the follow-up; not copied, and must not be changed
- * @param withinMillis so long after the batch was opened, the follow-up comes even if members are pending
+ * @param withinMillis so long after the batch was opened, it is blocked unless it has finished
  * @param parent       a batch of which the follow-up is a member
  * @param group        of the follow-up: its tenant in a fair queue
+ * @param always       whether the follow-up also comes if members have failed, and at the time limit
  */
 @SuppressWarnings("ArrayRecordComponent") // See equals.
 public record BatchDefinition(
-        Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent, Optional<Label> group) {
-    /** Most unfinished batches of a cluster, and most finished ones that it remembers. */
+        Label name,
+        Label queue,
+        byte[] item,
+        long withinMillis,
+        Optional<Label> parent,
+        Optional<Label> group,
+        boolean always) {
+    /** Most unfinished batches of a cluster, without the blocked ones of other queues, and most finished ones that it remembers. */
     public static final int MAX_BATCHES = 100_000;
 
     /** Most bytes of the follow-up. It stays in the heap of every node. */
@@ -53,34 +60,39 @@ public record BatchDefinition(
         }
     }
 
-    /** A batch whose follow-up has no group. */
+    /** A batch whose follow-up has no group, and comes only if all members are done. */
     public BatchDefinition(Label name, Label queue, byte[] item, long withinMillis, Optional<Label> parent) {
-        this(name, queue, item, withinMillis, parent, Optional.empty());
+        this(name, queue, item, withinMillis, parent, Optional.empty(), false);
     }
 
-    /** A batch without a parent that ends within 30 days. */
+    /** A batch without a parent, whose time limit is 30 days. */
     public BatchDefinition(Label name, Label queue, byte[] item) {
         this(name, queue, item, DEFAULT_WITHIN_MILLIS, Optional.empty());
     }
 
     /** Returns it with another time limit. */
     public BatchDefinition within(Duration time) {
-        return new BatchDefinition(name, queue, item, time.toMillis(), parent, group);
+        return new BatchDefinition(name, queue, item, time.toMillis(), parent, group, always);
     }
 
     /** Returns it with its follow-up as a member of another batch. */
     public BatchDefinition inBatch(Label other) {
-        return new BatchDefinition(name, queue, item, withinMillis, Optional.of(other), group);
+        return new BatchDefinition(name, queue, item, withinMillis, Optional.of(other), group, always);
     }
 
     /** Returns it with a follow-up that is a member of no batch. */
     public BatchDefinition withoutParent() {
-        return new BatchDefinition(name, queue, item, withinMillis, Optional.empty(), group);
+        return new BatchDefinition(name, queue, item, withinMillis, Optional.empty(), group, always);
     }
 
     /** Returns it with its follow-up in a group. */
     public BatchDefinition inGroup(Label key) {
-        return new BatchDefinition(name, queue, item, withinMillis, parent, Optional.of(key));
+        return new BatchDefinition(name, queue, item, withinMillis, parent, Optional.of(key), always);
+    }
+
+    /** Returns it with a follow-up that comes as soon as no member is pending, or at the time limit, also if members have failed. */
+    public BatchDefinition withAlways() {
+        return new BatchDefinition(name, queue, item, withinMillis, parent, group, true);
     }
 
     @Override
@@ -91,12 +103,13 @@ public record BatchDefinition(
                 && Arrays.equals(item, that.item)
                 && withinMillis == that.withinMillis
                 && parent.equals(that.parent)
-                && group.equals(that.group);
+                && group.equals(that.group)
+                && always == that.always;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(name, queue, Arrays.hashCode(item), withinMillis, parent, group);
+        return Objects.hash(name, queue, Arrays.hashCode(item), withinMillis, parent, group, always);
     }
 
     /** Leaves out the item, which may be secret. */

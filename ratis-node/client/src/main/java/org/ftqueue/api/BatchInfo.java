@@ -5,15 +5,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The progress of a batch. The counts no longer change once it is blocked or finished.
+ * The progress of a batch. The counts no longer change once the cluster has tried to push its follow-up.
  *
  * @param queue      of the follow-up
  * @param parent     the batch of which the follow-up is a member
- * @param leftMillis until the follow-up comes anyway; 0 unless it is open or closed
- * @param timedOut   whether it ended at its time limit
+ * @param leftMillis until its time limit; 0 unless it is open or closed
+ * @param timedOut   whether it is blocked by its time limit, or has ended at that limit
  * @param followUp   the id of the follow-up, once that is pushed
- * @param failure    why the follow-up cannot be pushed; empty unless it is blocked
+ * @param failure    why it is blocked; otherwise empty
  * @param creator    whose right to push the follow-up it uses; empty if it was opened while access control was off
+ * @param always     whether the follow-up also comes if members have failed, and at the time limit
  */
 public record BatchInfo(
         Label name,
@@ -27,15 +28,21 @@ public record BatchInfo(
         boolean timedOut,
         Optional<ItemId> followUp,
         String failure,
-        String creator) {
+        String creator,
+        boolean always) {
 
-    /** Where a batch stands. It never returns to an earlier state. */
+    /** Returns whether it is blocked by failed members or its time limit, and not by a rejection of its follow-up. */
+    public boolean isBlockedByMembers() {
+        return state == State.BLOCKED && !always && (failed > 0 || timedOut);
+    }
+
+    /** Where a batch stands. A blocked one is closed again while its retried members are pending. */
     public enum State {
         /** Members can be added. */
         OPEN(1),
         /** Members are pending, and only their workers can add more. */
         CLOSED(2),
-        /** It has ended, but its follow-up was rejected. The cluster keeps trying. */
+        /** Members have failed, its time limit has passed, or its follow-up was rejected. */
         BLOCKED(3),
         /** Its follow-up was pushed. */
         FINISHED(4),

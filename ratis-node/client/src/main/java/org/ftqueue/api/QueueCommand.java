@@ -25,7 +25,7 @@ public sealed interface QueueCommand {
     /**
      * Answer: how many items were thrown away.
      *
-     * @param onlyIfEmpty answer {@link Reason#QUEUE_NOT_EMPTY} rather than throw items away
+     * @param onlyIfEmpty answer {@link Reason#QUEUE_NOT_EMPTY} if the queue has items, kept jobs or a schedule
      */
     record Destroy(QueueRef queue, boolean onlyIfEmpty) implements QueueCommand {}
 
@@ -543,6 +543,12 @@ public sealed interface QueueCommand {
 
     /** Says that the producer has no more members. Answer: 1, or 0 if the batch was no longer open. */
     record CloseBatch(Label name) implements QueueCommand {}
+
+    /**
+     * Closes a batch, also a blocked one, and lets its follow-up come as if it had been opened with {@link BatchDefinition#withAlways}.
+     * Answer: 1, or 0 if that changes nothing.
+     */
+    record CloseBatchAlways(Label name) implements QueueCommand {}
 
     /** Removes a batch, with its follow-up unless that was pushed. The members stay. Answer: nothing. */
     record RemoveBatch(Label name) implements QueueCommand {}

@@ -38,13 +38,31 @@ public final class Batches {
      * @throws IllegalStateException if a handler calls this before its own pushes have added their members; see {@link WorkItem#closeBatch}
      */
     public CompletableFuture<Boolean> close(Label name) {
+        checkClose(name);
+        return TypedCalls.call(
+                client, new QueueCommand.CloseBatch(name), reply -> JobOps.CLOSE_BATCH.decodeReply(reply) > 0);
+    }
+
+    private static void checkClose(Label name) {
         if (HandlerCall.currentItem().filter(item -> item.needsOpenBatch(name)).isPresent()) {
             throw new IllegalStateException(
                     "batch '" + name + "' would be closed before its members exist, since a handler's"
                             + " pushes wait for its acknowledgement; call closeBatch of the item");
         }
+    }
+
+    /**
+     * Closes a batch, also a blocked one, and has its follow-up pushed although members have failed: as soon as none is pending, or at the
+     * time limit. Returns false if that changes nothing.
+     *
+     * @throws IllegalStateException as {@link #close}
+     */
+    public CompletableFuture<Boolean> closeAlways(Label name) {
+        checkClose(name);
         return TypedCalls.call(
-                client, new QueueCommand.CloseBatch(name), reply -> JobOps.CLOSE_BATCH.decodeReply(reply) > 0);
+                client,
+                new QueueCommand.CloseBatchAlways(name),
+                reply -> JobOps.CLOSE_BATCH_ALWAYS.decodeReply(reply) > 0);
     }
 
     /** Removes a batch, with its follow-up unless that was pushed. The members stay. */
@@ -57,7 +75,10 @@ public final class Batches {
         return client.query(JobOps.SHOW_BATCH, new Query.ShowBatch(name));
     }
 
-    /** Returns a batch when it is finished, or as it is after {@code wait}. Cancelling the future ends the wait. */
+    /**
+     * Returns a batch when it is finished or {@linkplain BatchInfo#isBlockedByMembers blocked by its members}, or as it is after
+     * {@code wait}. Cancelling the future ends the wait.
+     */
     public CompletableFuture<BatchInfo> show(Label name, Duration wait) {
         return EndWait.decoded(showWaiting(name, wait, batch -> {}), JobOps.SHOW_BATCH);
     }
@@ -65,7 +86,7 @@ public final class Batches {
     /**
      * As {@link #show(Label, Duration)}, with the outcome of the last read.
      *
-     * @param meanwhile gets each unfinished state that is read: at least the first, and a blocked one. Called on the client's thread, and
+     * @param meanwhile gets each state that does not end the wait: the first, and a rejected follow-up. Called on the client's thread, and
      *                  must not block. It does not get each change of the counts; {@link FtqClient#staleRead} has those without the log
      */
     public CompletableFuture<Answer> showWaiting(Label name, Duration wait, Consumer<BatchInfo> meanwhile) {

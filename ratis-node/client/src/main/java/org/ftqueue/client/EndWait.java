@@ -78,16 +78,16 @@ final class EndWait {
                 .start();
     }
 
-    /** Waits for a batch; {@code meanwhile} gets each unfinished state that is read. Cancelling the future ends the wait. */
+    /** Waits for a batch; {@code meanwhile} gets each state that does not end the wait. Cancelling the future ends the wait. */
     static CompletableFuture<Answer> ofBatch(
             Dispatcher dispatcher, Label name, Duration wait, Consumer<BatchInfo> meanwhile) {
         return new EndWait(dispatcher, new Query.ShowBatch(name), wait, reply -> {
                     BatchInfo batch = JobOps.SHOW_BATCH.decodeReply(reply);
-                    boolean finished = batch.state() == BatchInfo.State.FINISHED;
-                    if (!finished) {
+                    boolean ended = batch.state() == BatchInfo.State.FINISHED || batch.isBlockedByMembers();
+                    if (!ended) {
                         meanwhile.accept(batch);
                     }
-                    return finished;
+                    return ended;
                 })
                 .start();
     }

@@ -59,8 +59,14 @@ class GoldenGroupsTest {
                 new PurgeGroup(QUEUE, ACME, GroupStep.FIRST),
                 "command-move-group",
                 new MoveGroup(QUEUE, ACME, QueueRef.of(2), 250, 1_000),
+                "command-open-batch-all-done",
+                new QueueCommand.OpenBatch(new BatchDefinition(Label.of("b"), Label.of("jobs"), Item.of("ok"))
+                        .inBatch(Label.of("p"))
+                        .inGroup(ACME)
+                        .within(Duration.ofMinutes(1))),
                 "command-open-batch-in-group",
                 new QueueCommand.OpenBatch(new BatchDefinition(Label.of("b"), Label.of("jobs"), Item.of("ok"))
+                        .withAlways()
                         .inGroup(ACME)
                         .within(Duration.ofMinutes(1))));
     }

@@ -55,7 +55,9 @@ class GoldenJobsTest {
                 "command-ack-unkept",
                 new AcknowledgeUnkept(LEASE),
                 "command-open-batch",
-                new OpenBatch(new BatchDefinition(NAME, JOBS, OK, 60_000, PARENT)),
+                new OpenBatch(new BatchDefinition(NAME, JOBS, OK, 60_000, PARENT).withAlways()),
+                "command-close-batch-always",
+                new QueueCommand.CloseBatchAlways(NAME),
                 "command-close-batch",
                 new CloseBatch(NAME),
                 "command-remove-batch",
@@ -106,12 +108,31 @@ class GoldenJobsTest {
     @Test
     void batches() {
         Golden.assertGolden(
+                "reply-batch-blocked",
+                new BatchInfo(
+                        NAME,
+                        BatchInfo.State.BLOCKED,
+                        0,
+                        2,
+                        1,
+                        JOBS,
+                        Optional.empty(),
+                        0,
+                        false,
+                        Optional.empty(),
+                        "1 member has failed",
+                        "",
+                        false),
+                BatchCodec::info,
+                BatchCodec::decodeInfo);
+        Golden.assertGolden(
                 "reply-batch",
-                new BatchInfo(NAME, BatchInfo.State.FINISHED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.of(ID), "", ""),
+                new BatchInfo(
+                        NAME, BatchInfo.State.FINISHED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.of(ID), "", "", true),
                 BatchCodec::info,
                 BatchCodec::decodeInfo);
         BatchInfo blocked = new BatchInfo(
-                NAME, BatchInfo.State.BLOCKED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.empty(), "full", "");
+                NAME, BatchInfo.State.BLOCKED, 1, 2, 3, JOBS, PARENT, 0, true, Optional.empty(), "full", "", true);
         Golden.assertGolden(
                 "reply-batches", new BatchInfo.Page(List.of(blocked), true), BatchCodec::page, BatchCodec::decodePage);
     }

@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,12 +50,13 @@ final class ReadableRow {
         }
         Optional<Label> followUpQueue = label("follow_up_queue");
         if (followUpQueue.isPresent()) {
-            return new QueueCommand.OpenBatch(new BatchDefinition(
-                    batchWithOnly("opens", Set.of("follow_up_queue", "body", "body_bytes", "within_ms")),
+            BatchDefinition batch = new BatchDefinition(
+                    batchWithOnly("opens", Set.of("follow_up_queue", "body", "body_bytes", "within_ms", "attributes")),
                     followUpQueue.get(),
                     body(),
                     millis("within_ms").orElse(BatchDefinition.DEFAULT_WITHIN_MILLIS),
-                    Optional.empty()));
+                    Optional.empty());
+            return new QueueCommand.OpenBatch(isAlways() ? batch.withAlways() : batch);
         }
         require(!has("within_ms"), "within_ms needs follow_up_queue");
         require(has("queue"), "queue must not be empty");
@@ -68,6 +70,19 @@ final class ReadableRow {
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** A row without attributes means what it meant to the releases that had only this kind of batch. */
+    private boolean isAlways() throws SQLException {
+        Map<String, String> given = text("attributes")
+                .map(AttributesJson::parse)
+                .orElse(Attributes.NONE)
+                .values();
+        boolean onlyIfDone = given.equals(Map.of("always", "false"));
+        require(
+                onlyIfDone || given.isEmpty() || given.equals(Map.of("always", "true")),
+                "a row that opens a batch must have no attributes but \"always\", which is true or false");
+        return !onlyIfDone;
     }
 
     private Label batchWithOnly(String verb, Set<String> allowed) throws SQLException {

@@ -134,7 +134,7 @@ public final class OnceScenario {
                 Label batch = Label.of("batch");
                 ftq.client()
                         .batches()
-                        .open(new BatchDefinition(batch, Label.of("follow-ups"), Item.of("f")))
+                        .open(new BatchDefinition(batch, Label.of("follow-ups"), Item.of("f")).withAlways())
                         .join();
                 ids.put(rest, push(PushOptions.NONE.inBatch(batch)));
                 ftq.client().batches().close(batch).join();

@@ -203,6 +203,22 @@ public abstract class ReadableRowCases {
     }
 
     @Test
+    protected void theAttributesOfItsRowChooseTheKindOfABatch() throws Exception {
+        String columns = "queue, batch, follow_up_queue, body, attributes";
+        insert(columns, "'', 'plain', 'jobs', 'x', NULL");
+        insert(columns, "'', 'always', 'jobs', 'x', '{\"always\": true}'");
+        insert(columns, "'', 'done', 'jobs', 'x', '{\"always\": false}'");
+        insert(columns, "'', 'bad', 'jobs', 'x', '{\"always\": \"no\"}'");
+
+        OutboxRelay relay = flush();
+
+        assertThat(List.of("plain", "always", "done"))
+                .map(name -> ftq.batch(name).always())
+                .containsExactly(true, true, false);
+        assertThat(relay.refusals().get("batch 'bad'")).contains("no attributes but");
+    }
+
+    @Test
     protected void aRowWithoutAQueueHoldsBackNoBatch() throws Exception {
         insert("queue, body", "'', 'forgot the queue'");
         insert("queue, closes", "'', TRUE");

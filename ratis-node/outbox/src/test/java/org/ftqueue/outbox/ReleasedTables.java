@@ -118,6 +118,7 @@ final class ReleasedTables {
                 assertThat(ftq.texts("members")).containsExactlyInAnyOrder("held", "member");
                 assertThat(ftq.batch("import").state().word()).isEqualTo("closed");
                 assertThat(ftq.batch("import").pending()).isOne();
+                assertThat(ftq.batch("import").always()).isTrue();
                 assertThat(ftq.batch("late").pending()).isOne();
                 assertThat(inserts(connection, "ftq_outbox", "token")).isEmpty();
                 assertOnceWorks(database, ftq);

@@ -301,7 +301,7 @@ public class FtqTemplate {
         return openBatch(name, queue, followUp, UnaryOperator.identity());
     }
 
-    /** As {@link #openBatch(String, String, Object)}. {@code settings} can add a time limit, and outside a transaction a parent. */
+    /** As {@link #openBatch(String, String, Object)}. {@code settings} can add a time limit, {@code withAlways}, and outside a transaction a parent. */
     public PushOptions openBatch(String name, String queue, Object followUp, UnaryOperator<BatchDefinition> settings) {
         BatchDefinition batch = settings.apply(definition(name, queue, followUp));
         if (inTransaction()) {
@@ -322,7 +322,7 @@ public class FtqTemplate {
         return openBatch(item, name, queue, followUp, UnaryOperator.identity());
     }
 
-    /** As {@link #openBatch(WorkItem, String, String, Object)}. {@code settings} can add a time limit, or choose another parent. */
+    /** As {@link #openBatch(WorkItem, String, String, Object)}. {@code settings} can add a time limit or {@code withAlways}, or choose another parent. */
     public PushOptions openBatch(
             WorkItem item, String name, String queue, Object followUp, UnaryOperator<BatchDefinition> settings) {
         BatchDefinition alone = definition(name, queue, followUp);
@@ -362,7 +362,7 @@ public class FtqTemplate {
                 Optional.of(batch), () -> Blocking.get(client.batches().show(batch)));
     }
 
-    /** As {@link #batch(String)}, once the batch has finished, or the wait has ended. */
+    /** As {@link #batch(String)}, once the batch has finished or is blocked by its members, or the wait has ended. */
     public BatchInfo batch(String name, Duration wait) {
         Label batch = Label.of(name);
         return onceOpened(

@@ -17,6 +17,7 @@ import org.ftqueue.grpc.v1.GetItemRequest;
 import org.ftqueue.grpc.v1.KeepDoneRequest;
 import org.ftqueue.grpc.v1.ListBatchesRequest;
 import org.ftqueue.grpc.v1.OpenBatchRequest;
+import org.ftqueue.grpc.v1.OpenBatchWithRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
 import org.ftqueue.grpc.v1.PushJobsRequest;
 
@@ -64,16 +65,31 @@ final class JobRequests {
     }
 
     static QueueCommand.OpenBatch open(OpenBatchRequest request) {
-        return new QueueCommand.OpenBatch(new BatchDefinition(
+        return new QueueCommand.OpenBatch(definition(request).withAlways());
+    }
+
+    static QueueCommand open(OpenBatchWithRequest request) {
+        BatchDefinition plain = definition(request.getBatch());
+        BatchDefinition batch =
+                WorkRequests.label(request.getGroup()).map(plain::inGroup).orElse(plain);
+        return new QueueCommand.OpenBatch(request.getAlways() ? batch.withAlways() : batch);
+    }
+
+    private static BatchDefinition definition(OpenBatchRequest request) {
+        return new BatchDefinition(
                 Label.of(request.getName()),
                 Label.of(request.getQueue()),
                 request.getItem().toByteArray(),
                 request.getWithinMillis() == 0 ? BatchDefinition.DEFAULT_WITHIN_MILLIS : request.getWithinMillis(),
-                WorkRequests.label(request.getParent())));
+                WorkRequests.label(request.getParent()));
     }
 
     static QueueCommand close(BatchRequest request) {
         return new QueueCommand.CloseBatch(Label.of(request.getName()));
+    }
+
+    static QueueCommand closeAlways(BatchRequest request) {
+        return new QueueCommand.CloseBatchAlways(Label.of(request.getName()));
     }
 
     static QueueCommand remove(BatchRequest request) {

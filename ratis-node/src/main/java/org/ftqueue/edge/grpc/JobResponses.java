@@ -74,6 +74,7 @@ final class JobResponses {
                 .setTimedOut(batch.timedOut())
                 .setFollowUp(text(batch.followUp()))
                 .setFailure(batch.failure())
+                .setOnlyIfDone(!batch.always())
                 .build();
     }
 

@@ -53,6 +53,7 @@ import org.ftqueue.grpc.v1.MoveRequest;
 import org.ftqueue.grpc.v1.MoveResponse;
 import org.ftqueue.grpc.v1.OpenBatchInGroupRequest;
 import org.ftqueue.grpc.v1.OpenBatchRequest;
+import org.ftqueue.grpc.v1.OpenBatchWithRequest;
 import org.ftqueue.grpc.v1.PauseGroupRequest;
 import org.ftqueue.grpc.v1.PauseRequest;
 import org.ftqueue.grpc.v1.PauseScheduleRequest;
@@ -425,6 +426,20 @@ final class WorkService extends WorkGrpc.WorkImplBase {
     public void closeBatch(BatchRequest request, StreamObserver<ChangedResponse> call) {
         calls.order(
                 call, () -> Requests.command(request.getCommand(), JobRequests.close(request)), ItemResponses::changed);
+    }
+
+    @Override
+    public void openBatchWith(OpenBatchWithRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), JobRequests.open(request)), ItemResponses::changed);
+    }
+
+    @Override
+    public void closeBatchAlways(BatchRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), JobRequests.closeAlways(request)),
+                ItemResponses::changed);
     }
 
     @Override

@@ -57,6 +57,10 @@ final class BatchPages {
         ItemPages.change(call, new QueueCommand.CloseBatch(name(call)));
     }
 
+    static void closeAlways(ConsoleCall call) {
+        ItemPages.change(call, new QueueCommand.CloseBatchAlways(name(call)));
+    }
+
     static void remove(ConsoleCall call) {
         ItemPages.change(call, new QueueCommand.RemoveBatch(name(call)));
     }
@@ -89,6 +93,8 @@ final class BatchPages {
         json.writeBooleanField("timedOut", batch.timedOut());
         JsonText.optional(json, "followUp", batch.followUp());
         json.writeStringField("failure", batch.failure());
+        json.writeBooleanField("always", batch.always());
+        json.writeBooleanField("blockedByMembers", batch.isBlockedByMembers());
         json.writeEndObject();
     }
 }

@@ -59,6 +59,7 @@ final class ItemPages {
             get("/groups", GroupPages::list),
             get("/batch", BatchPages::show),
             post("/close-batch", BatchPages::close),
+            post("/close-batch-always", BatchPages::closeAlways),
             post("/remove-batch", BatchPages::remove),
             post("/keep-done", ItemPages::keepDone),
             post("/delete-items", ItemPages::delete),

@@ -133,7 +133,13 @@ public enum LevelRule {
     /** A dead letter keeps its place in its ordered group, and returns to it. Snapshots store these places. */
     DEAD_LETTER_HOLDS_GROUP(Level.NINTH, "an item with a group that becomes a dead letter"),
 
-// Level 9: batches and schedules.
+    // Level 9: batches and schedules.
+    /** A batch whose follow-up is rejected notes since when, and counts towards the limit on batches only for its own queue. */
+    BLOCKED_BATCHES_LIMIT_OWN_QUEUE(Level.NINTH, "blocked batches and the limit on unfinished batches"),
+    /** The last due time of a schedule is pushed later if its push was rejected. Before, it was skipped. */
+    REJECTED_DUE_TIME_STAYS_DUE(Level.NINTH, "a due time whose push is rejected"),
+    /** A queue with a schedule or with kept jobs is not empty for a destroy. */
+    SCHEDULES_AND_KEPT_JOBS_PREVENT_DESTROY(Level.NINTH, "`queue destroy` without `--force`"),
 
 // Level 9: times.
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -133,6 +134,9 @@ public final class QueueStateMachine implements StateMachine {
     /** Replicated time of the last entry. */
     private long nowNanos;
 
+    /** Whether the last entry is the first in its second of replicated time. */
+    private boolean firstOfSecond;
+
     /** Returns what the creator of a batch may do now. */
     private Function<Identity, Permissions> creators = creator -> Permissions.ALL;
 
@@ -250,6 +254,7 @@ public final class QueueStateMachine implements StateMachine {
      *     then uses up no delivery
      */
     public void timePasses(long stampNanos, ToLongFunction<String> excusedBeforeNanos) {
+        firstOfSecond = TimeUnit.NANOSECONDS.toSeconds(stampNanos) != TimeUnit.NANOSECONDS.toSeconds(nowNanos);
         nowNanos = stampNanos;
         deliveries.timePasses(stampNanos, excusedBeforeNanos);
         expiries.timePasses(stampNanos);
@@ -259,13 +264,14 @@ public final class QueueStateMachine implements StateMachine {
     }
 
     /**
-     * Advances SQS move tasks and retention periods, and ends batches; to be called after {@link #timePasses(long, ToLongFunction)}.
+     * Advances SQS move tasks and retention periods, pushes rejected due times, and ends batches; to be called after {@link #timePasses(long, ToLongFunction)}.
      *
      * @param rights returns what the creator of a task or a batch may do now
      */
     public void runTasks(Function<Identity, Permissions> rights) {
         creators = rights;
         tasks.timePasses(nowNanos, rights);
+        scheduled.retryOverdue(firstOfSecond, nowNanos, rights);
         followUps.pushDue(nowNanos, rights);
     }
 
@@ -276,7 +282,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Whether a lease, a delay or a key is waiting for replicated time to pass. */
     public boolean needsTime() {
-        return bookkeeping.needsTime(nowNanos) || sqs.needsTime();
+        return bookkeeping.needsTime(nowNanos) || sqs.needsTime() || scheduled.needsTime();
     }
 
     // ---- commands
@@ -298,6 +304,7 @@ public final class QueueStateMachine implements StateMachine {
                 outcome(at, handlers.execute(handlers.of(command), new Handler.Call(stampNanos, caller), decoded));
         if (outcome instanceof Outcome.Applied) {
             followUps.pushDue(stampNanos, creators);
+            scheduled.noteChange();
         }
         return outcome;
     }
@@ -565,7 +572,8 @@ public final class QueueStateMachine implements StateMachine {
                 + queues.batches()
                         .after(Optional.empty())
                         .mapToLong(Batch::reservedBytes)
-                        .sum();
+                        .sum()
+                + scheduled.reservedBytes();
     }
 
     /** Bytes of heap that all queues take, with their items, leases and keys. */

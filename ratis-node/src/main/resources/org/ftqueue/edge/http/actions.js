@@ -278,6 +278,10 @@ export const closeBatch = ({ name, state }) => state === 'blocked'
     'The next attempt uses your rights, if you may push to that queue.')
   : confirmed(`Close batch '${visible(name)}'? Its producer can add no more members.`, 'close-batch', { batch: name }, 'Closed the batch.');
 
+export const closeBatchAlways = ({ name }) => confirmed(
+  `Push the follow-up of '${visible(name)}' although not all members are done?`,
+  'close-batch-always', { batch: name }, 'Closed the batch.');
+
 export const removeBatch = ({ name, state }) => confirmed(
   `Remove batch '${visible(name)}'?${state === 'finished' ? '' : ' Its follow-up is never pushed. Its members stay in their queues.'}`,
   'remove-batch', { batch: name }, 'Removed the batch.');

@@ -1,5 +1,5 @@
 // The view of batches: their progress, which it keeps current, and their follow-ups.
-import { closeBatch, removeBatch } from './actions.js';
+import { closeBatch, closeBatchAlways, removeBatch } from './actions.js';
 import { href } from './address.js';
 import { cell, link } from './items.js';
 import { CONFLICT, get, reportIn } from './requests.js';
@@ -20,18 +20,20 @@ let shown = null;
 
 export const batchLink = name => make('a', { href: href({ view: 'batches', batch: name }) }, named(name));
 
-const followUp = ({ queue, followUp: item, parent, timedOut, failure }) => [
+const followUp = ({ queue, followUp: item, parent, timedOut, failure, blockedByMembers }) => [
   ...(item ? ['pushed ', make('a', { href: href({ queue, item }) }, item), ' '] : []),
   'to ', make('a', { href: href({ queue }) }, named(queue)),
   ...(parent ? [', in batch ', batchLink(parent)] : []),
-  timedOut ? make('div', { className: 'reason' }, 'The batch ran out of time.') : '',
-  failure ? make('div', { className: 'reason' }, visibleLine(failure)) : ''];
+  timedOut && !blockedByMembers ? make('div', { className: 'reason' }, 'The batch ran out of time.') : '',
+  failure ? make('div', { className: 'reason' }, visibleLine(failure)) : '',
+  blockedByMembers ? make('div', { className: 'zero' }, 'It goes on when it is closed and all members are done. Retry the dead ones.') : ''];
 
 const button = (text, onclick) => make('button', { type: 'button', className: 'change', onclick }, text);
 
 const buttons = batch => [
   batch.state === 'open' ? button('Close', () => closeBatch(batch)) : '',
   batch.failure.endsWith('(ACCESS_DENIED)') ? button('Use my rights', () => closeBatch(batch)) : '',
+  batch.blockedByMembers ? button('Push anyway', () => closeBatchAlways(batch)) : '',
   button('Remove', () => removeBatch(batch))];
 
 /** Returns a row, and the function that fills it. */
@@ -52,7 +54,7 @@ const newRow = name => {
     });
     bar.ariaValueNow = percent;
     say(counts, COUNTS.map(count => `${whole(batch[count])} ${count}`).join(', '));
-    say(left, batch.leftMillis ? `at the latest in ${duration(batch.leftMillis)}` : '');
+    say(left, batch.leftMillis ? `${batch.always ? 'at the latest' : 'time limit'} in ${duration(batch.leftMillis)}` : '');
     const now = JSON.stringify([batch.state, batch.queue, batch.parent, batch.followUp, batch.failure]);
     if (now === before) return;
     before = now;

@@ -111,6 +111,8 @@ class GrpcAccessTest {
             Map.entry("AddScheduleWith", "schedule { name: 's' queue: 'jobs' every_millis: 1000 }"),
             Map.entry("OpenBatch", "name: 'new' queue: 'jobs'"),
             Map.entry("CloseBatch", "name: 'b'"),
+            Map.entry("OpenBatchWith", "batch { name: 'new' queue: 'jobs' }"),
+            Map.entry("CloseBatchAlways", "name: 'b'"),
             Map.entry("RemoveBatch", "name: 'b'"),
             Map.entry("GetBatch", "name: 'b' wait_millis: 5"),
             Map.entry("ListBatches", ""),

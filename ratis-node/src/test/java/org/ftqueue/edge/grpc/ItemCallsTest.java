@@ -241,6 +241,24 @@ class ItemCallsTest {
     }
 
     @Test
+    void aFailedMemberBlocksABatchAndEndsTheWaitForIt() {
+        node.withSchedule();
+        assertThat(answer("OpenBatchWith batch { name: 'b' queue: 'jobs' } group: 'g'"))
+                .isEqualTo("changed: true");
+        answer("PushJobs push { queue { id: 2 } items: 'a' } batch: 'b'");
+        answer("CloseBatch name: 'b'");
+        CompletableFuture<String> batch = waiting("GetBatch name: 'b'");
+
+        answer("Purge queue { id: 2 }");
+        assertThat(batch.join()).contains("state: BLOCKED", "failure: '1 member has failed'", "only_if_done: true");
+        assertThat(answer("CloseBatchAlways name: 'b'")).isEqualTo("changed: true");
+        assertThat(answer("GetBatch name: 'b'")).contains("state: FINISHED");
+
+        answer("OpenBatchWith batch { name: 'c' queue: 'jobs' } always: true");
+        assertThat(answer("GetBatch name: 'c'")).contains("state: OPEN").doesNotContain("only_if_done");
+    }
+
+    @Test
     void aBatchIsAwaitedWhileItsMemberAddsAnother() {
         node.withSchedule();
         answer("KeepDone queue { id: 2 } keep_done_millis: 3600000");

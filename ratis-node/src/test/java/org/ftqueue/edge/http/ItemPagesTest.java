@@ -166,6 +166,7 @@ class ItemPagesTest {
                 "/batches?",
                 "/batch?",
                 "/close-batch?",
+                "/close-batch-always?",
                 "/remove-batch?",
                 "/purge-group?group=a&",
                 "/move-group?group=a&to=b&",
@@ -189,7 +190,8 @@ class ItemPagesTest {
     void aFilteredPageOfBatchesLeadsToTheNextAndWrongRequestsChangeNothing() {
         start(Level.FOURTH);
         for (int i = 1000; i <= 1500; i++) {
-            apply(new QueueCommand.OpenBatch(new BatchDefinition(Label.of("b" + i), Label.of("jobs"), Item.of(1))));
+            apply(new QueueCommand.OpenBatch(
+                    new BatchDefinition(Label.of("b" + i), Label.of("jobs"), Item.of(1)).withAlways()));
         }
 
         assertThat(ask("/batches?match=1500").text()).isEqualTo("{\"batches\":[],\"next\":\"b1499\"}");

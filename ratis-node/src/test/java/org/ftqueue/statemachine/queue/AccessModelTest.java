@@ -34,7 +34,12 @@ class AccessModelTest {
                 .contains("GiveBack denied", "Pause denied", "Resume denied", "ForgetKey denied", "Configure denied")
                 .contains("AddSchedule", "AddSchedule denied", "RemoveSchedule", "RemoveSchedule denied")
                 .contains("PauseSchedule", "PauseSchedule denied", "ResumeSchedule", "ResumeSchedule denied")
-                .contains("OpenBatch denied", "CloseBatch denied", "RemoveBatch denied", "ShowBatch denied")
+                .contains(
+                        "OpenBatch denied",
+                        "CloseBatch denied",
+                        "CloseBatchAlways denied",
+                        "RemoveBatch denied",
+                        "ShowBatch denied")
                 .contains("member denied", "follow-up", "follow-up denied", "follow-up allowed again")
                 .contains("SetGroup denied", "UnsetGroup denied", "ListGroups", "ListGroups denied")
                 .contains("AcknowledgeWith denied", "Status", "Status denied")

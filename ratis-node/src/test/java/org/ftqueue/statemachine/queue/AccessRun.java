@@ -142,8 +142,9 @@ final class AccessRun {
                 seen.add("member denied");
             }
             // With all rights, this caller would become the creator of the batch.
-            boolean onlyCloses =
-                    command instanceof QueueCommand.CloseBatch close && !batches.has(caller, Right.PUSH, close.name());
+            boolean onlyCloses = BatchRights.closedBy(command)
+                    .filter(name -> !batches.has(caller, Right.PUSH, name))
+                    .isPresent();
             Permissions named = enabled && !onlyCloses && !caller.equals(Identity.UNKNOWN)
                     ? lenient.permissions(Optional.of(caller))
                     : Permissions.ALL;
@@ -380,6 +381,8 @@ final class AccessRun {
         } else if (command instanceof QueueCommand.OpenBatch opening) {
             return batches.mayOpen(caller, opening.batch());
         } else if (command instanceof QueueCommand.CloseBatch close) {
+            return batches.has(caller, Right.MANAGE, close.name());
+        } else if (command instanceof QueueCommand.CloseBatchAlways close) {
             return batches.has(caller, Right.MANAGE, close.name());
         } else if (command instanceof QueueCommand.RemoveBatch remove) {
             return batches.has(caller, Right.MANAGE, remove.name());

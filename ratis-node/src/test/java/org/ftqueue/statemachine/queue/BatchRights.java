@@ -106,9 +106,16 @@ final class BatchRights {
     void applied(Identity caller, QueueCommand command) {
         if (command instanceof QueueCommand.OpenBatch open) {
             offerRights(caller, open.batch().name());
-        } else if (command instanceof QueueCommand.CloseBatch close) {
-            offerRights(caller, close.name());
         }
+        closedBy(command).ifPresent(name -> offerRights(caller, name));
+    }
+
+    /** Returns the batch that the command closes, in either way. */
+    static Optional<Label> closedBy(QueueCommand command) {
+        if (command instanceof QueueCommand.CloseBatchAlways close) {
+            return Optional.of(close.name());
+        }
+        return command instanceof QueueCommand.CloseBatch close ? Optional.of(close.name()) : Optional.empty();
     }
 
     private void offerRights(Identity caller, Label name) {
@@ -116,7 +123,7 @@ final class BatchRights {
         boolean lends = !caller.equals(Identity.UNKNOWN) && has(caller, Right.PUSH, name);
         if (batch == null
                 || (lends
-                        && (batch.state() == BatchInfo.State.BLOCKED
+                        && ((batch.state() == BatchInfo.State.BLOCKED && !batch.isBlockedByMembers())
                                 || creators.get(name).equals(Identity.UNKNOWN)
                                 || (batch.followUp().isEmpty() && !has(creators.get(name), Right.PUSH, name))))) {
             creators.put(name, caller);
@@ -129,7 +136,7 @@ final class BatchRights {
         batches = listed(reading.apply(new Query.ListBatches(Optional.empty())))
                 .collect(Collectors.toMap(BatchInfo::name, batch -> batch));
         batches.forEach((name, batch) -> {
-            if ((batch.followUp().isPresent() || !batch.failure().isEmpty())
+            if ((batch.followUp().isPresent() || !(batch.failure().isEmpty() || batch.isBlockedByMembers()))
                     && !hasSameEnding(batch, before.get(name))) {
                 assertThat(isDenied(batch))
                         .as("seed %s: %s of %s", seed, batch, creators.get(name))

@@ -176,8 +176,9 @@ class BatchRulesTest extends JobScenario {
     void aParentEndsWhateverBecomesOfItsChildren() {
         open();
         for (String name : List.of("failing", "removed")) {
-            queue.apply(
-                    new OpenBatch(new BatchDefinition(Label.of(name), Label.of("jobs"), Item.of(name)).inBatch(BATCH)));
+            queue.apply(new OpenBatch(new BatchDefinition(Label.of(name), Label.of("jobs"), Item.of(name))
+                    .withAlways()
+                    .inBatch(BATCH)));
         }
         queue.apply(CLOSE);
         push("a", NONE.inBatch(Label.of("failing")));

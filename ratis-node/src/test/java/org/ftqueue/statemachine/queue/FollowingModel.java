@@ -67,6 +67,9 @@ public final class FollowingModel {
     /** By the name of a schedule that has had no step since its resume, the time of day of that resume. */
     private final Map<String, Long> resumedAtMillis = new TreeMap<>();
 
+    /** By the name of a schedule, the due time whose push was rejected. */
+    private final Map<String, Instant> overdue = new TreeMap<>();
+
     /** By queue id, the number of held-back items at which the leader has stopped the search; 0 once it may go on. */
     private final Map<Integer, Long> searchLimits = new TreeMap<>();
 
@@ -94,7 +97,12 @@ public final class FollowingModel {
 
     /** Lets time pass until the next entry. */
     public void entryBegins(long stampNanos, long dayMillis) {
+        boolean newSecond = stampNanos / 1_000_000_000 > state.nowNanos / 1_000_000_000;
         model.timePasses(Math.max(state.nowNanos, stampNanos), dayMillis, false);
+        if (newSecond && state.level.isAtLeast(Level.NINTH)) {
+            new TreeMap<>(overdue)
+                    .forEach((name, due) -> pushRun(schedules.get(name).definition(), due));
+        }
     }
 
     /** Checks the first execution of a command. */
@@ -143,11 +151,15 @@ public final class FollowingModel {
             if (old == null
                     || !old.definition().timetable().equals(add.schedule().timetable())) {
                 lastRuns.remove(add.schedule().name());
+                overdue.remove(add.schedule().name());
                 resumedAtMillis.remove(add.schedule().name());
             }
         } else if (step instanceof QueueCommand.RemoveSchedule remove) {
             schedules.remove(remove.name());
             resumedAtMillis.remove(remove.name());
+            overdue.remove(remove.name());
+        } else if (step instanceof QueueCommand.PauseSchedule pause) {
+            overdue.remove(pause.name());
         } else if (step instanceof QueueCommand.ResumeSchedule resume && QueueReplies.decodeNumber(reply) == 1) {
             resumedAtMillis.put(resume.name(), state.dayMillis);
         }
@@ -253,26 +265,26 @@ public final class FollowingModel {
         if (step.run().isPresent()) {
             Instant due = Instant.ofEpochMilli(step.run().get().toMillis());
             require(added.runs().add(due), step, "is ordered twice");
-            PushOptions options = added.definition()
-                    .options()
-                    .withAttribute(ScheduleDefinition.NAME_ATTRIBUTE, step.name())
-                    .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
-            if (state.level.isAtLeast(Level.FIFTH)
-                    && added.definition().equals(added.definition().unique())) {
-                holderOfKey(added.definition())
-                        .filter(item -> !item.id.equals(lastRuns.get(step.name())))
-                        .ifPresent(item -> item.unique = Optional.empty());
-            }
-            model.apply(new QueueCommand.Push(
-                    QueueRef.of(added.definition().queue()),
-                    List.of(added.definition().item()),
-                    options));
-            lastRuns.compute(
-                    step.name(),
-                    (name, before) ->
-                            holderOfKey(added.definition()).map(item -> item.id).orElse(null));
-            seen.add("scheduled push");
+            pushRun(added.definition(), due);
         }
+    }
+
+    private void pushRun(ScheduleDefinition schedule, Instant due) {
+        PushOptions options = schedule.options()
+                .withAttribute(ScheduleDefinition.NAME_ATTRIBUTE, schedule.name())
+                .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
+        if (state.level.isAtLeast(Level.FIFTH) && schedule.equals(schedule.unique())) {
+            holderOfKey(schedule)
+                    .filter(item -> !item.id.equals(lastRuns.get(schedule.name())))
+                    .ifPresent(item -> item.unique = Optional.empty());
+        }
+        Expected pushed =
+                model.apply(new QueueCommand.Push(QueueRef.of(schedule.queue()), List.of(schedule.item()), options));
+        overdue.compute(schedule.name(), (name, before) -> pushed.reason() == null ? null : due);
+        lastRuns.compute(
+                schedule.name(),
+                (name, before) -> holderOfKey(schedule).map(item -> item.id).orElse(null));
+        seen.add("scheduled push");
     }
 
     private Optional<ModelItem> holderOfKey(ScheduleDefinition schedule) {
@@ -487,6 +499,14 @@ public final class FollowingModel {
                 .filter(queue -> !others.contains(queue.label))
                 .max(Comparator.comparingInt(queue -> queue.items.size()))
                 .map(queue -> queue.label);
+    }
+
+    /** Returns whether this batch is unfinished, and members have failed. */
+    public boolean hasFailedMembers(Label name) {
+        return state.batches
+                .named(name)
+                .filter(batch -> batch.isRunning() && state.batches.info(batch).failed() > 0)
+                .isPresent();
     }
 
     /** Returns a copy of the names of all schedules. */

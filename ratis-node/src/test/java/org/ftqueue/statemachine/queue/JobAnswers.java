@@ -192,6 +192,8 @@ record JobAnswers(QueueModel model, Set<String> seen) {
         for (BatchInfo batch : expected) {
             seen.add(("batch " + batch.state().word() + " " + batch.failure()).strip());
             note(batch.timedOut(), "batch timed out");
+            note(batch.isBlockedByMembers() && !batch.timedOut(), "batch blocked by a failure");
+            note(batch.isBlockedByMembers() && batch.timedOut(), "batch blocked by its limit");
             note(batch.followUp().isPresent() && batch.parent().isPresent(), "child batch finished");
             note(
                     batch.followUp().isPresent() && !batch.timedOut() && batch.done() > 0 && batch.failed() > 0,
@@ -212,7 +214,12 @@ record JobAnswers(QueueModel model, Set<String> seen) {
                 batch.leftMillis(),
                 batch.timedOut(),
                 batch.followUp(),
-                batch.failure().substring(batch.failure().lastIndexOf('(') + 1).replace(")", ""),
-                "");
+                batch.isBlockedByMembers()
+                        ? ModelBatches.BY_MEMBERS
+                        : batch.failure()
+                                .substring(batch.failure().lastIndexOf('(') + 1)
+                                .replace(")", ""),
+                "",
+                batch.always());
     }
 }

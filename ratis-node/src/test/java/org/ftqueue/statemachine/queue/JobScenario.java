@@ -89,8 +89,9 @@ abstract class JobScenario {
         return queue.take(1).get(0).lease();
     }
 
+    /** Returns a batch of the kind that every level has. */
     static BatchDefinition batch(String name) {
-        return new BatchDefinition(Label.of(name), THEN, Item.of("after"));
+        return new BatchDefinition(Label.of(name), THEN, Item.of("after")).withAlways();
     }
 
     void open() {

@@ -27,7 +27,7 @@ record LongQueueCommands(Random random, ModelState state) {
 
     /** Must be applied when the level is raised. */
     static final List<QueueCommand> AT_LEVEL_4 = List.of(
-            new QueueCommand.OpenBatch(new BatchDefinition(BATCH, LABELS.get(0), Item.of(1))),
+            new QueueCommand.OpenBatch(new BatchDefinition(BATCH, LABELS.get(0), Item.of(1)).withAlways()),
             QueueCommand.Configure.keepDone(QueueRef.of(LABELS.get(0)), 3_000),
             QueueCommand.Configure.keepDone(QueueRef.of(LABELS.get(1)), 3_600_000));
 

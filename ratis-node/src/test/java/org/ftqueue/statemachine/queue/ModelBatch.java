@@ -13,7 +13,14 @@ final class ModelBatch {
     /** The id of its parent; 0 for none. */
     final int parent;
 
+    /** Stays open or closed while its members or its time limit block it. */
     BatchInfo.State state = BatchInfo.State.OPEN;
+
+    boolean always;
+
+    /** Whether its time limit has passed without ending it. */
+    boolean overdue;
+
     long members;
     long done;
 
@@ -31,6 +38,7 @@ final class ModelBatch {
         this.id = id;
         this.definition = definition;
         this.parent = parent;
+        this.always = definition.always();
     }
 
     boolean isRunning() {

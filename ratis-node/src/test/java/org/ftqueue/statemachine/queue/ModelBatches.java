@@ -18,6 +18,9 @@ import org.ftqueue.statemachine.queue.QueueModel.Expected;
 
 /** The batches of the {@link QueueModel}. */
 final class ModelBatches {
+    /** In place of the failure of a batch that its members or its time limit block. */
+    static final String BY_MEMBERS = "MEMBERS";
+
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** In the order in which they were opened. */
@@ -50,7 +53,7 @@ final class ModelBatches {
         Optional<ModelBatch> old = named(definition.name());
         Optional<Reason> refusal = definition.parent().flatMap(name -> refusalOfMembers(name, id -> true));
         if (old.isPresent()) {
-            return old.get().definition.equals(definition)
+            return old.get().definition.withAlways().equals(definition.withAlways())
                     ? Expected.number(0)
                     : Expected.refusal(Reason.BATCH_CONFLICT);
         } else if (state.find(QueueRef.of(definition.queue())) == null) {
@@ -74,6 +77,16 @@ final class ModelBatches {
         } else if (batch.state != BatchInfo.State.OPEN) {
             return Expected.number(0);
         }
+        batch.state = BatchInfo.State.CLOSED;
+        return Expected.number(1);
+    }
+
+    Expected closeAlways(Label name) {
+        ModelBatch batch = named(name).orElse(null);
+        if (batch == null || batch.always || !batch.isRunning()) {
+            return close(name);
+        }
+        batch.always = true;
         batch.state = BatchInfo.State.CLOSED;
         return Expected.number(1);
     }
@@ -136,15 +149,30 @@ final class ModelBatches {
         return batch.state == BatchInfo.State.CLOSED && pending(batch) == 0;
     }
 
+    private boolean endsAtOnce(ModelBatch batch) {
+        return batch.always
+                ? isComplete(batch) || (batch.isRunning() && batch.overdue)
+                : batch.state == BatchInfo.State.CLOSED && batch.done == batch.members;
+    }
+
     /** Ends the complete batches, and then those whose time has come. */
     void endDue(Function<QueueCommand, Expected> pushing) {
         all.removeIf(batch -> batch.isFinished() && batch.dueNanos <= state.nowNanos);
-        all.stream().filter(this::isComplete).toList().forEach(batch -> end(batch, pushing));
+        all.stream().filter(this::endsAtOnce).toList().forEach(batch -> end(batch, pushing));
         all.stream()
                 .filter(batch -> batch.dueNanos <= state.nowNanos)
                 .sorted(Comparator.comparingLong(batch -> batch.dueNanos))
                 .toList()
-                .forEach(batch -> end(batch, pushing));
+                .forEach(batch -> timeHasCome(batch, pushing));
+    }
+
+    private void timeHasCome(ModelBatch batch, Function<QueueCommand, Expected> pushing) {
+        if (batch.isRunning() && !batch.always) {
+            batch.overdue = true;
+            batch.dueNanos = Long.MAX_VALUE;
+        } else {
+            end(batch, pushing);
+        }
     }
 
     private void end(ModelBatch batch, Function<QueueCommand, Expected> pushing) {
@@ -182,18 +210,22 @@ final class ModelBatches {
 
     BatchInfo info(ModelBatch batch) {
         long pending = pending(batch);
+        boolean blocked = batch.isRunning()
+                && !batch.always
+                && (batch.overdue || (isComplete(batch) && batch.done < batch.members));
         return new BatchInfo(
                 batch.definition.name(),
-                batch.state,
+                blocked ? BatchInfo.State.BLOCKED : batch.state,
                 pending,
                 batch.done,
                 batch.members - batch.done - pending,
                 batch.definition.queue(),
                 batch.definition.parent(),
-                batch.isRunning() ? TimeUnit.NANOSECONDS.toMillis(batch.dueNanos - state.nowNanos) : 0,
-                batch.timedOut,
+                batch.isRunning() && !blocked ? TimeUnit.NANOSECONDS.toMillis(batch.dueNanos - state.nowNanos) : 0,
+                batch.isRunning() ? batch.overdue : batch.timedOut,
                 batch.followUp,
-                batch.failure,
-                "");
+                blocked ? BY_MEMBERS : batch.failure,
+                "",
+                batch.always);
     }
 }

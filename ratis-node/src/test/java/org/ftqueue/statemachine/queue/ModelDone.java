@@ -113,6 +113,11 @@ final class ModelDone {
         return items.stream().mapToLong(Done::bytes).sum();
     }
 
+    /** Is exact after {@link #machineShowed}. */
+    boolean isEmpty() {
+        return items.isEmpty();
+    }
+
     ModelDone copy() {
         ModelDone copy = new ModelDone();
         copy.items.addAll(items);

@@ -141,6 +141,10 @@ final class ModelRun {
     }
 
     void apply(QueueCommand command) {
+        if (command instanceof QueueCommand.Destroy destroy && model.state.level.isAtLeast(Level.NINTH)) {
+            // The model learns how many of the expired done items are left.
+            read(new Query.Describe(destroy.queue()));
+        }
         Outcome outcome = paging.answer(machine, command, () -> {
             model.state.followConversions();
             return machine.apply(at, stampNanos, QueueOps.encode(command));

@@ -258,6 +258,8 @@ public final class QueueModel {
             return state.batches.open(open.batch());
         } else if (command instanceof QueueCommand.CloseBatch close) {
             return state.batches.close(close.name());
+        } else if (command instanceof QueueCommand.CloseBatchAlways close) {
+            return state.batches.closeAlways(close.name());
         } else if (command instanceof QueueCommand.RemoveBatch remove) {
             return state.batches.remove(remove.name());
         } else if (command instanceof QueueCommand.SetGroup set) {
@@ -316,7 +318,11 @@ public final class QueueModel {
     }
 
     private Expected destroy(ModelQueue queue, boolean onlyIfEmpty) {
-        if (onlyIfEmpty && !queue.items.isEmpty()) {
+        boolean inUse = state.level.isAtLeast(Level.NINTH)
+                && (!queue.done.isEmpty()
+                        || schedules.values().stream()
+                                .anyMatch(schedule -> schedule.queue().equals(queue.label)));
+        if (onlyIfEmpty && (inUse || !queue.items.isEmpty())) {
             return Expected.refusal(Reason.QUEUE_NOT_EMPTY);
         }
         state.queues.remove(queue.id);

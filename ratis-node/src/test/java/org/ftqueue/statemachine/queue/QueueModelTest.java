@@ -17,10 +17,12 @@ import java.util.stream.Stream;
 import org.ftqueue.Dice;
 import org.ftqueue.Slow;
 import org.ftqueue.Tier;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -52,6 +54,7 @@ class QueueModelTest {
         }
         leaseAllThatAGroupMay(seen);
         purgeOneMemberOfABatch(seen);
+        retryTheMemberOfABlockedBatch(seen);
         pushOneKeyToTwoBatches(seen);
         assertThat(seen)
                 .as("the random commands meet every answer there is")
@@ -119,6 +122,7 @@ class QueueModelTest {
                 .contains("OpenBatch BATCH_CONFLICT", "OpenBatch BATCH_CLOSED", "CloseBatch", "RemoveBatch")
                 .contains("Push NO_SUCH_BATCH", "Push BATCH_CLOSED", "Push BATCH_CONFLICT")
                 .contains("batch closed", "batch timed out", "batch complete with failures", "child batch finished")
+                .contains("CloseBatchAlways", "batch blocked by a failure", "batch blocked by its limit")
                 .contains("batch blocked NO_SUCH_QUEUE", "batch blocked LIMIT_EXCEEDED")
                 .contains(
                         "AddSchedule",
@@ -165,6 +169,19 @@ class QueueModelTest {
         run.apply(new PurgeGroup(PagedQueue.JOBS, Label.of("a"), GroupStep.FIRST));
         run.apply(new QueueCommand.Pop(PagedQueue.JOBS, 1, false));
         run.apply(new QueueCommand.CloseBatch(JobScenario.BATCH));
+    }
+
+    /** Random batches are seldom blocked by a dead letter that is then retried. */
+    private static void retryTheMemberOfABlockedBatch(TreeSet<String> seen) throws IOException {
+        ModelRun run = scripted(seen);
+        run.apply(new QueueCommand.Create(JobScenario.THEN));
+        run.apply(new QueueCommand.OpenBatch(new BatchDefinition(JobScenario.BATCH, JobScenario.THEN, new byte[1])));
+        run.apply(JobScenario.pushing("dead", JobScenario.MEMBER));
+        run.apply(new QueueCommand.CloseBatch(JobScenario.BATCH));
+        run.apply(PagedQueue.taking(1));
+        run.apply(new QueueCommand.Reject(new Lease(1, 0, 1)));
+        run.apply(new QueueCommand.Move(QueueRef.of(Label.of("jobs.dead")), PagedQueue.JOBS, 1));
+        run.apply(new QueueCommand.Pop(PagedQueue.JOBS, 1, false));
     }
 
     /** Random pushes seldom find their unique key in another batch. After a restore, the key is free. */

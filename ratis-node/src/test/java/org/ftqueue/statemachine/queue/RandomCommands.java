@@ -275,7 +275,7 @@ public final class RandomCommands {
             return repairs.command();
         }
         if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
-            QueueCommand command = jobs.command();
+            QueueCommand command = level.isAtLeast(Level.NINTH) ? jobs.ofLevelNine(jobs.command()) : jobs.command();
             // Not random, so that opening a batch again gives an equal one.
             return level.isAtLeast(Level.SIXTH)
                             && grouped > 0

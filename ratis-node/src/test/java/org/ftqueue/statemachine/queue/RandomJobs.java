@@ -44,6 +44,8 @@ final class RandomJobs {
     private final Deque<Lease> leases = new ArrayDeque<>();
 
     private @Nullable BatchDefinition lastOpened;
+    private int opens;
+    private int closes;
     private QueueRef lastPushedTo = QueueRef.of(1);
     private Label batchOfLastMember = NAMES.get(0);
 
@@ -110,11 +112,30 @@ final class RandomJobs {
         Label name = removed.orElseGet(this::name);
         removed = Optional.empty();
         return new BatchDefinition(
-                name,
-                queue() instanceof QueueRef.ByLabel named ? named.label() : commands.label(),
-                commands.items().get(0),
-                commands.oneOf(WITHIN_MILLIS),
-                commands.sometimes(name()).filter(parent -> !parent.equals(name)));
+                        name,
+                        queue() instanceof QueueRef.ByLabel named ? named.label() : commands.label(),
+                        commands.items().get(0),
+                        commands.oneOf(WITHIN_MILLIS),
+                        commands.sometimes(name()).filter(parent -> !parent.equals(name)))
+                .withAlways();
+    }
+
+    /** Turns some commands on batches into those of level 9. It draws nothing, so a seed's other commands stay. */
+    QueueCommand ofLevelNine(QueueCommand command) {
+        if (command instanceof QueueCommand.OpenBatch open && opens++ % 3 != 0) {
+            BatchDefinition batch = open.batch();
+            return new QueueCommand.OpenBatch(new BatchDefinition(
+                    batch.name(),
+                    batch.queue(),
+                    batch.item(),
+                    batch.withinMillis(),
+                    batch.parent(),
+                    batch.group(),
+                    false));
+        }
+        return command instanceof QueueCommand.CloseBatch close && closes++ % 3 == 0
+                ? new QueueCommand.CloseBatchAlways(close.name())
+                : command;
     }
 
     private QueueCommand schedule() {

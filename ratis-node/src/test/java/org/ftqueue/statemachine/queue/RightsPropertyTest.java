@@ -279,7 +279,13 @@ class RightsPropertyTest {
                 String body = "then " + at;
                 openers.put(body, name);
                 return new QueueCommand.OpenBatch(new BatchDefinition(
-                        drawn.name(), drawn.queue(), Item.of(body), drawn.withinMillis(), drawn.parent()));
+                        drawn.name(),
+                        drawn.queue(),
+                        Item.of(body),
+                        drawn.withinMillis(),
+                        drawn.parent(),
+                        Optional.empty(),
+                        drawn.always()));
             }
             return command;
         }

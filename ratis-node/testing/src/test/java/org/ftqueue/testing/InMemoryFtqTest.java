@@ -124,12 +124,14 @@ class InMemoryFtqTest {
     }
 
     @Test
-    void aBatchEndsAtItsTimeLimit(InMemoryFtq ftq, FtqClient client) {
+    void aBatchIsBlockedAtItsTimeLimit(InMemoryFtq ftq, FtqClient client) {
         closedBatchOfOne(client);
         ftq.advance(Duration.ofDays(30).minusMillis(1));
         assertThat(ftq.batch("b").state()).isEqualTo(BatchInfo.State.CLOSED);
         ftq.advance(Duration.ofMillis(1));
         assertThat(ftq.batch("b").timedOut()).isTrue();
+        assertThat(ftq.texts("results")).isEmpty();
+        client.batches().closeAlways(Label.of("b")).join();
         assertThat(ftq.texts("results")).containsExactly("follow-up");
     }
 

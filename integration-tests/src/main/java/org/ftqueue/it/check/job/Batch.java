@@ -10,12 +10,14 @@ final class Batch {
     final String name;
     final Job followUp;
     final Set<Job> members = new HashSet<>();
+    boolean always;
     BatchInfo.State state = BatchInfo.State.OPEN;
     private Optional<Counts> atEnd = Optional.empty();
 
     record Counts(int pending, int done, int failed) {}
 
-    Batch(String name, Job followUp) {
+    Batch(String name, Job followUp, boolean always) {
+        this.always = always;
         this.name = name;
         this.followUp = followUp;
     }

@@ -12,7 +12,10 @@ import org.ftqueue.it.check.work.WorkEvent;
 import org.ftqueue.it.check.work.WorkOperation.Purge;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 
-/** A follow-up comes once, when its batch is closed and no member is pending. It has the counts of that moment. */
+/**
+ * A follow-up comes once, when its batch is closed and no member is pending. It has the counts of that moment. A failed member blocks a
+ * batch that was neither opened nor closed with {@code always}.
+ */
 final class BatchClaim extends Claim {
     private static final String FOLLOW_UPS = "follow-ups";
     private static final String MIXED = "follow-ups with done and failed members";

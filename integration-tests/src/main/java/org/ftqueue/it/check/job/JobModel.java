@@ -17,6 +17,7 @@ import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.job.Job.State;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
+import org.ftqueue.it.check.work.JobOperation.CloseBatchAlways;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
 import org.ftqueue.it.check.work.JobOperation.MakeOrdered;
@@ -121,7 +122,12 @@ final class JobModel {
     void apply(WorkEvent event) {
         event.operation().steps().forEach(operation -> apply(event, operation));
         for (Batch batch : List.copyOf(closed)) {
-            if (batch.counts().pending() == 0) {
+            Batch.Counts counts = batch.counts();
+            if (counts.pending() > 0) {
+                batch.state = BatchInfo.State.CLOSED;
+            } else if (counts.failed() > 0 && !batch.always) {
+                batch.state = BatchInfo.State.BLOCKED;
+            } else {
                 closed.remove(batch);
                 batch.finish();
                 change(batch.followUp, State.READY);
@@ -167,6 +173,11 @@ final class JobModel {
             open(open);
         } else if (operation instanceof CloseBatch close) {
             batch(close.name()).ifPresent(this::close);
+        } else if (operation instanceof CloseBatchAlways close) {
+            batch(close.name()).ifPresent(batch -> {
+                batch.always = true;
+                close(batch);
+            });
         } else if (operation instanceof RemoveBatch remove) {
             batch(remove.name()).ifPresent(this::remove);
         } else if (operation instanceof SetTenantPaused set) {
@@ -311,7 +322,7 @@ final class JobModel {
             return;
         }
         Job followUp = new Job(queue(open.queue()).tenant(open.group()), open.value());
-        Batch batch = new Batch(open.name(), followUp);
+        Batch batch = new Batch(open.name(), followUp, open.always());
         followUp.followUpOf = Optional.of(batch);
         join(followUp, open.parent());
         byValue.put(followUp.value, followUp);

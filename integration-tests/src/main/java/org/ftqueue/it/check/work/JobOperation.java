@@ -9,13 +9,27 @@ import org.ftqueue.api.SeenJob;
 /** The operations that only a history of jobs has: those on batches, results and tenants. */
 public sealed interface JobOperation extends WorkOperation {
     /** Opens a batch whose follow-up has this value, and goes to the queue with this id and label. */
-    record OpenBatch(String name, int queue, String label, int value, Optional<String> parent, Optional<String> group)
+    record OpenBatch(
+            String name,
+            int queue,
+            String label,
+            int value,
+            Optional<String> parent,
+            Optional<String> group,
+            boolean always)
             implements JobOperation {
         @Override
         public String toString() {
             return "open " + name + " " + queue + " " + label + " " + value
                     + parent.map(other -> " batch " + other).orElse("")
-                    + group.map(key -> " group " + key).orElse("");
+                    + group.map(key -> " group " + key).orElse("") + (always ? "" : " if all-done");
+        }
+    }
+
+    record CloseBatchAlways(String name) implements JobOperation {
+        @Override
+        public String toString() {
+            return "close-always " + name;
         }
     }
 

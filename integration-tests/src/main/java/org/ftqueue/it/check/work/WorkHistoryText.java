@@ -178,7 +178,8 @@ public final class WorkHistoryText {
                         words[3],
                         number.applyAsInt(4),
                         option(words, "batch"),
-                        option(words, "group"));
+                        option(words, "group"),
+                        option(words, "if").isEmpty());
             case "checkpoint" -> new Checkpoint(Lease.parse(words[1]), words[2], number.applyAsInt(3));
             case "call" -> new JobOperation.Call(Lease.parse(words[1]), words[2], number.applyAsInt(3));
             case "cancel" -> new Cancel(number.applyAsInt(1), EventLine.ids(words[2]));
@@ -186,6 +187,7 @@ public final class WorkHistoryText {
             case "repair" ->
                 new JobOperation.RepairJob(number.applyAsInt(1), SeenJob.parse(words[2]), number.applyAsInt(3));
             case "close" -> new CloseBatch(words[1]);
+            case "close-always" -> new JobOperation.CloseBatchAlways(words[1]);
             case "remove" -> new RemoveBatch(words[1]);
             case "move" -> new MoveBack(number.applyAsInt(1), number.applyAsInt(2), number.applyAsInt(3));
             case "keep-done" -> new KeepDone(number.applyAsInt(1), number.applyAsInt(2));

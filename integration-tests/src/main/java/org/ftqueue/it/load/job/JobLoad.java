@@ -44,7 +44,7 @@ public final class JobLoad implements AutoCloseable {
         this.connections = connections;
         this.recorder = recorder;
         this.client = new JobClient(connections.get(), recorder);
-        this.queues = JobQueues.create(creator, client);
+        this.queues = JobQueues.create(creator, client, newestLevel);
         scripts.add(new StandingJobs(client, queues));
         scripts.add(new StandingTenants(client, queues));
         scripts.add(new StandingLongJobs(client, queues));

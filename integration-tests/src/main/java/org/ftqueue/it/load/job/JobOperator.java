@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Rate;
+import org.ftqueue.it.check.work.JobOperation.CloseBatchAlways;
 import org.ftqueue.it.check.work.JobOperation.MoveBack;
 import org.ftqueue.it.check.work.JobOperation.MoveTenantBack;
 import org.ftqueue.it.check.work.JobOperation.PurgeTenant;
@@ -52,6 +53,9 @@ final class JobOperator implements UserThreads.User {
         add(1, random -> Optional.of(new ShowQueue(queues.anySource(random).id())));
         add(6, random -> batches.any(random).map(ShowBatch::new));
         add(1, random -> batches.any(random).map(RemoveBatch::new));
+        if (queues.blocksBatches()) {
+            add(2, random -> batches.any(random).map(CloseBatchAlways::new));
+        }
         JobQueues.Source fair = queues.shared();
         add(3, random -> Optional.of(new ShowGroup(fair.id(), JobQueues.anyTenant(random))));
         add(1, random -> Optional.of(anyOverrides(fair.id(), random)));

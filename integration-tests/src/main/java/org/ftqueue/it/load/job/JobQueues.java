@@ -23,9 +23,17 @@ import org.ftqueue.it.check.work.JobOperation.OpenBatch;
  * @param standingFair only {@link StandingTenants} use it
  * @param converted only {@link Conversions} use it
  * @param standingLong only {@link StandingLongJobs} use it
+ * @param blocksBatches whether the cluster has the level for batches that failed members block
  */
 record JobQueues(
-        Source plain, Source shared, int followUps, int standing, int standingFair, int converted, int standingLong) {
+        Source plain,
+        Source shared,
+        int followUps,
+        int standing,
+        int standingFair,
+        int converted,
+        int standingLong,
+        boolean blocksBatches) {
     /** Of each tenant without overrides. */
     static final int MAX_LEASED = 2;
 
@@ -43,7 +51,7 @@ record JobQueues(
     record Source(int id, int deadLetters) {}
 
     /** @param creator creates the queue with a label, and returns its id */
-    static JobQueues create(ToIntFunction<String> creator, JobClient client) {
+    static JobQueues create(ToIntFunction<String> creator, JobClient client, boolean blocksBatches) {
         Function<String, Source> source =
                 label -> new Source(creator.applyAsInt(label), creator.applyAsInt(label + ".dead"));
         JobQueues queues = new JobQueues(
@@ -53,7 +61,8 @@ record JobQueues(
                 creator.applyAsInt("jobs.standing"),
                 creator.applyAsInt("jobs.standing-fair"),
                 creator.applyAsInt("jobs.converted"),
-                source.apply("jobs.standing-long").id());
+                source.apply("jobs.standing-long").id(),
+                blocksBatches);
         FtqClient library = client.work().library();
         for (int queue : queues.served()) {
             library.setOptions(QueueRef.of(queue), new QueueOptions(0, Optional.empty()))
@@ -94,8 +103,12 @@ record JobQueues(
 
     /** Returns the opening of a batch that is named after the value of its follow-up. */
     OpenBatch newBatch(int value, Optional<String> parent) {
+        return newBatch(value, parent, value % 3 == 0 || value % 16 == 0 || !blocksBatches);
+    }
+
+    OpenBatch newBatch(int value, Optional<String> parent, boolean always) {
         // Each has a group of its own, since their queue is not fair.
         Optional<String> group = Optional.of("f" + value).filter(key -> value % 8 == 0);
-        return new OpenBatch("b" + value, followUps, FOLLOW_UPS, value, parent, group);
+        return new OpenBatch("b" + value, followUps, FOLLOW_UPS, value, parent, group, always);
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
+import org.ftqueue.it.check.work.JobOperation.CloseBatchAlways;
 import org.ftqueue.it.check.work.JobOperation.OpenBatch;
 import org.ftqueue.it.check.work.JobOperation.ShowBatch;
 import org.ftqueue.it.check.work.JobOptions;
@@ -21,7 +22,7 @@ final class StandingJobs extends Script {
 
     StandingJobs(JobClient client, JobQueues queues) {
         super(client, queues.standing());
-        this.batch = queues.newBatch(client.nextValue(), Optional.empty());
+        this.batch = queues.newBatch(client.nextValue(), Optional.empty(), !queues.blocksBatches());
     }
 
     @Override
@@ -44,6 +45,10 @@ final class StandingJobs extends Script {
         client.insist(batch);
         client.insist(new ShowBatch(batch.name()));
         finishWithBothLeases();
+        if (!batch.always()) {
+            client.insist(new ShowBatch(batch.name()));
+            client.insist(new CloseBatchAlways(batch.name()));
+        }
         client.insist(new Take(List.of(batch.queue()), 1, 0, true));
         pushUnique(false);
         pushUnique(true);

@@ -32,6 +32,7 @@ import org.ftqueue.api.SeenJob;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
+import org.ftqueue.it.check.work.JobOperation.CloseBatchAlways;
 import org.ftqueue.it.check.work.JobOperation.KeepDone;
 import org.ftqueue.it.check.work.JobOperation.MakeFair;
 import org.ftqueue.it.check.work.JobOperation.MakeOrdered;
@@ -72,11 +73,14 @@ final class JobTranslation {
         if (operation instanceof OpenBatch open) {
             BatchDefinition batch =
                     new BatchDefinition(Label.of(open.name()), Label.of(open.label()), Item.of(open.value()));
+            batch = open.always() ? batch.withAlways() : batch;
             batch = open.group().map(Label::of).map(batch::inGroup).orElse(batch);
             return new QueueCommand.OpenBatch(
                     open.parent().map(Label::of).map(batch::inBatch).orElse(batch));
         } else if (operation instanceof CloseBatch close) {
             return new QueueCommand.CloseBatch(Label.of(close.name()));
+        } else if (operation instanceof CloseBatchAlways close) {
+            return new QueueCommand.CloseBatchAlways(Label.of(close.name()));
         } else if (operation instanceof RemoveBatch remove) {
             return new QueueCommand.RemoveBatch(Label.of(remove.name()));
         } else if (operation instanceof MoveBack move) {

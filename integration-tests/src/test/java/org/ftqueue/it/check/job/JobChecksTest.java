@@ -72,6 +72,31 @@ class JobChecksTest {
     }
 
     @Test
+    void aFailedMemberBlocksItsBatchUntilItIsDoneOrTheBatchIsClosedAlways() {
+        Example example = new Example(BATCHES, """
+                open b 2 then 9 if all-done = 0
+                open c 2 then 8 if all-done = 0
+                push 1 5 batch b ids = 1 ids 1-0
+                push 1 6 batch c ids = 2 ids 1-1
+                close b = 0
+                close c = 0
+                take 1 2 900 ids = [1-0-1:5:1-0:(in=b),1-1-1:6:1-1:(in=c)]
+                reject 1-0-1 = 0
+                reject 1-1-1 = 0
+                show-batch b = (done=0;failed=1;pending=0;state=blocked)
+                take 2 1 0 ids = QUEUE_EMPTY
+                retry 1 1-0 = found dead
+                take 1 1 0 ids = [1-2-1:5:1-0:(in=b)]
+                close-always c = 1
+                take 2 2 0 ids = [2-0-1:9:2-0:(batch=b;done=1;failed=0),2-1-1:8:2-1:(batch=c;done=0;failed=1)]
+                """);
+        example.assertBrokenBy("state=blocked", "state=finished", "expected blocked batch b");
+        example.assertBrokenBy(
+                "QUEUE_EMPTY", "[2-0-1:9:2-0:(batch=b;done=0;failed=1)]", "a follow-up of blocked batch b");
+        example.assertBrokenBy("close-always c", "close c", "a follow-up of blocked batch c");
+    }
+
+    @Test
     void aRemovedChildHasNoFollowUpAndHasFailed() {
         Example example = new Example(BATCHES, """
                 open parent 2 then 9 = 0

@@ -18,10 +18,11 @@ public final class BatchCodec {
     private static final int FOLLOW_UP = 1;
     private static final int FAILURE = 2;
     private static final int CREATOR = 3;
+    private static final int ONLY_IF_DONE = 4;
 
     private BatchCodec() {}
 
-    /** Writes a definition without its group, as commands and snapshots have it. */
+    /** Writes a definition without its group and {@code always}, as commands and snapshots have it. */
     public static WireWriter definition(WireWriter out, BatchDefinition batch) {
         out.bytes8(batch.name().utf8())
                 .bytes8(batch.queue().utf8())
@@ -85,6 +86,7 @@ public final class BatchCodec {
                         out, FOLLOW_UP, ItemCodec.id(new WireWriter(16), id).toByteArray()));
         Tags.putNonEmpty(out, FAILURE, info.failure().getBytes(StandardCharsets.UTF_8));
         Tags.putNonEmpty(out, CREATOR, info.creator().getBytes(StandardCharsets.UTF_8));
+        Tags.putNonZero(out, ONLY_IF_DONE, info.always() ? 0 : 1);
         return Tags.end(out);
     }
 
@@ -98,7 +100,7 @@ public final class BatchCodec {
         Optional<Label> parent = QueueFields.optionalLabel(in);
         long leftMillis = in.count64("time left");
         boolean timedOut = in.flag("timed out");
-        Tags tags = Tags.ofReply(in, CREATOR);
+        Tags tags = Tags.ofReply(in, ONLY_IF_DONE);
         return new BatchInfo(
                 name,
                 state,
@@ -111,6 +113,7 @@ public final class BatchCodec {
                 timedOut,
                 tags.get(FOLLOW_UP, "follow-up", ItemCodec::id),
                 tags.get(FAILURE, "failure", text -> text.restAsText("failure")).orElse(""),
-                tags.get(CREATOR, "creator", text -> text.restAsText("creator")).orElse(""));
+                tags.get(CREATOR, "creator", text -> text.restAsText("creator")).orElse(""),
+                tags.nonZero(ONLY_IF_DONE, "kind") == 0);
     }
 }

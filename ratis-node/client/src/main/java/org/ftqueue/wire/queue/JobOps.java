@@ -2,6 +2,7 @@ package org.ftqueue.wire.queue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ftqueue.api.Level.FOURTH;
+import static org.ftqueue.api.Level.NINTH;
 import static org.ftqueue.api.Level.SIXTH;
 import static org.ftqueue.wire.QueueFields.label;
 import static org.ftqueue.wire.QueueFields.lease;
@@ -9,6 +10,7 @@ import static org.ftqueue.wire.QueueFields.ref;
 
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
@@ -21,6 +23,7 @@ import org.ftqueue.api.QueueCommand.AcknowledgeAndKeep;
 import org.ftqueue.api.QueueCommand.AcknowledgeUnkept;
 import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueueCommand.CloseBatch;
+import org.ftqueue.api.QueueCommand.CloseBatchAlways;
 import org.ftqueue.api.QueueCommand.OpenBatch;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.RemoveBatch;
@@ -83,7 +86,7 @@ public final class JobOps {
             new Op.Id(0x22, "open-batch", FOURTH),
             OpenBatch.class,
             (out, open) -> BatchCodec.definition(out, open.batch()),
-            in -> new OpenBatch(BatchCodec.definition(in)),
+            in -> new OpenBatch(BatchCodec.definition(in).withAlways()),
             QueueReplies::decodeNumber,
             open -> Growth.addsRecord(open.batch().queue(), open.batch().item()),
             (open, payload) ->
@@ -93,7 +96,7 @@ public final class JobOps {
             new Op.Id(0x27, "open-batch", " with a group", SIXTH),
             OpenBatch.class,
             (out, open) -> BatchCodec.group(BatchCodec.definition(out, open.batch()), open.batch()),
-            in -> new OpenBatch(BatchCodec.definition(in).inGroup(label(in))),
+            in -> new OpenBatch(BatchCodec.definition(in).withAlways().inGroup(label(in))),
             QueueReplies::decodeNumber,
             OPEN_BATCH::growth,
             (open, payload) -> open.batch()
@@ -102,11 +105,39 @@ public final class JobOps {
                                     + Item.text(open.batch().item())
                             : ", with a group"));
 
+    public static final Op<OpenBatch, Long> OPEN_BATCH_ALL_DONE = new Op<>(
+            new Op.Id(0x56, "open-batch", " without 'always'", NINTH),
+            OpenBatch.class,
+            (out, open) -> QueueFields.optionalLabel(
+                    BatchCodec.definition(out, open.batch()), open.batch().group()),
+            in -> {
+                BatchDefinition batch = BatchCodec.definition(in);
+                return new OpenBatch(
+                        QueueFields.optionalLabel(in).map(batch::inGroup).orElse(batch));
+            },
+            QueueReplies::decodeNumber,
+            OPEN_BATCH::growth,
+            (open, payload) -> open.batch() + ", if all are done"
+                    + open.batch()
+                            .group()
+                            .map(group -> payload ? ", group '" + group + "'" : ", with a group")
+                            .orElse("")
+                    + (payload ? ": " + Item.text(open.batch().item()) : ""));
+
     public static final Op<CloseBatch, Long> CLOSE_BATCH = new Op<>(
             new Op.Id(0x23, "close-batch", FOURTH),
             CloseBatch.class,
             (out, close) -> out.bytes8(close.name().utf8()),
             in -> new CloseBatch(label(in)),
+            QueueReplies::decodeNumber,
+            close -> Growth.NONE,
+            (close, payload) -> "'" + close.name() + "'");
+
+    public static final Op<CloseBatchAlways, Long> CLOSE_BATCH_ALWAYS = new Op<>(
+            new Op.Id(0x57, "close-batch-always", NINTH),
+            CloseBatchAlways.class,
+            (out, close) -> out.bytes8(close.name().utf8()),
+            in -> new CloseBatchAlways(label(in)),
             QueueReplies::decodeNumber,
             close -> Growth.NONE,
             (close, payload) -> "'" + close.name() + "'");
@@ -182,7 +213,9 @@ public final class JobOps {
             ACK_EVICTED,
             OPEN_BATCH,
             OPEN_BATCH_IN_GROUP,
+            OPEN_BATCH_ALL_DONE,
             CLOSE_BATCH,
+            CLOSE_BATCH_ALWAYS,
             REMOVE_BATCH,
             CHECKPOINT,
             CANCEL,

@@ -116,6 +116,9 @@ public final class OpIndex {
                 && !set.targetArn().isEmpty()) {
             return SqsOps.SET_QUEUE_WITH_ARN;
         } else if (command instanceof QueueCommand.OpenBatch open
+                && !open.batch().always()) {
+            return JobOps.OPEN_BATCH_ALL_DONE;
+        } else if (command instanceof QueueCommand.OpenBatch open
                 && open.batch().group().isPresent()) {
             return JobOps.OPEN_BATCH_IN_GROUP;
         } else if (command instanceof QueueCommand.Transaction all

@@ -24,6 +24,7 @@ import org.ftqueue.statemachine.queue.state.EndedBatches;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.SuggestedCommand;
 import org.ftqueue.wire.queue.Growth;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
@@ -54,9 +55,17 @@ public final class Batches {
                         (access, open) -> lacking(access, open.batch()),
                         (call, open) -> open(call, open.batch())),
                 new Handler<>(
+                        JobOps.OPEN_BATCH_ALL_DONE,
+                        (access, open) -> lacking(access, open.batch()),
+                        (call, open) -> open(call, open.batch())),
+                new Handler<>(
                         JobOps.CLOSE_BATCH,
                         (access, close) -> needs(access, Right.MANAGE, close.name()),
-                        (call, close) -> close(call, close.name())),
+                        (call, close) -> close(call, close.name(), false)),
+                new Handler<>(
+                        JobOps.CLOSE_BATCH_ALWAYS,
+                        (access, close) -> needs(access, Right.MANAGE, close.name()),
+                        (call, close) -> close(call, close.name(), true)),
                 new Handler<>(
                         JobOps.REMOVE_BATCH,
                         (access, remove) -> needs(access, Right.MANAGE, remove.name()),
@@ -108,7 +117,7 @@ public final class Batches {
         Batch.Plan plan = Batch.Plan.of(batches.lastId() + 1, definition, parentId);
         long endNanos = call.stampNanos() + TimeUnit.MILLISECONDS.toNanos(definition.withinMillis());
         queues.setBatches(batches.plus(parentId, 1, 0, 0)
-                .with(new Batch(plan, call.caller().identity().withoutKey(), false, 0, 0, 0, endNanos, null)));
+                .with(Batch.opened(plan, call.caller().identity().withoutKey(), endNanos)));
         return Result.number(1);
     }
 
@@ -116,11 +125,17 @@ public final class Batches {
     private @Nullable Result refusal(BatchDefinition definition) {
         if (queues.read(QueueRef.of(definition.queue())) == null) {
             return Result.noSuchQueue(QueueRef.of(definition.queue()));
-        } else if (queues.batches().unfinishedCount() >= BatchDefinition.MAX_BATCHES) {
+        } else if (queues.batches().countAgainst(definition.queue()) >= BatchDefinition.MAX_BATCHES) {
+            int blocked = queues.batches().blockedCount(definition.queue());
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
                     "there are " + BatchDefinition.MAX_BATCHES
-                            + " unfinished batches, which is the limit; let some finish, or remove some");
+                            + " unfinished batches, which is the limit; let some finish, or remove some"
+                            + (blocked == 0
+                                    ? ""
+                                    : "; " + blocked + " are blocked batches of this queue, which "
+                                            + SuggestedCommand.of("batch remove --blocked --then", definition.queue())
+                                            + " removes"));
         }
         return definition.parent().isEmpty()
                 ? null
@@ -142,9 +157,7 @@ public final class Batches {
     /** A batch whose creator has lost its rights, or came before access control, gets those of a caller who may push its follow-up. */
     private Batch adopted(Batch batch, Handler.Call call) {
         Identity caller = call.caller().identity();
-        boolean needsRights = batch.state() == BatchInfo.State.BLOCKED
-                || batch.creator().equals(Identity.UNKNOWN)
-                || hasLostRights(batch);
+        boolean needsRights = batch.isRejected() || batch.creator().equals(Identity.UNKNOWN) || hasLostRights(batch);
         return needsRights && !caller.equals(Identity.UNKNOWN) && call.caller().has(Right.PUSH, batch.queue())
                 ? batch.withCreator(caller.withoutKey())
                 : batch;
@@ -156,14 +169,15 @@ public final class Batches {
                 && !rights.apply(batch.creator()).has(Right.PUSH, batch.queue());
     }
 
-    private Result close(Handler.Call call, Label name) {
+    private Result close(Handler.Call call, Label name, boolean always) {
         Batch batch = queues.batches().get(name);
         if (batch == null) {
             return unknown(name);
         }
-        boolean open = batch.state() == BatchInfo.State.OPEN;
-        queues.setBatches(queues.batches().with(adopted(open ? batch.asClosed() : batch, call)));
-        return Result.number(open ? 1 : 0);
+        boolean changes = batch.ending() == null && (!batch.closed() || (always && !batch.always()));
+        Batch closed = always ? batch.asClosedAlways() : batch.asClosed();
+        queues.setBatches(queues.batches().with(adopted(changes ? closed : batch, call)));
+        return Result.number(changes ? 1 : 0);
     }
 
     /** A follow-up that is dropped is a failed member of the parent. */
@@ -198,7 +212,7 @@ public final class Batches {
         if (denial != null) {
             return denial;
         }
-        return batch.state() != BatchInfo.State.CLOSED
+        return !batch.closed() || batch.ending() != null
                 ? unlessRunning(name)
                 : new Result.Rejected(
                         Reason.BATCH_CLOSED,

@@ -12,13 +12,15 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.EndedBatches;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.wire.queue.ItemCodec;
 
-/** Ends the batches that are complete or out of time, and pushes their follow-ups. A batch is finished in the step that pushes. */
+/** Pushes the follow-ups of the batches that are complete or out of time, or blocks these batches. A batch is finished in the step that pushes. */
 public final class FollowUps {
     /** Most batches for one command or entry. The rest follows with the next. */
     private static final int MOST_STEPS = 1_000;
@@ -47,8 +49,11 @@ public final class FollowUps {
             Batch batch = queues.batches().next();
             if (batch.state() == BatchInfo.State.FINISHED) {
                 queues.setBatches(queues.batches().without(batch));
-            } else {
+            } else if (batch.allowsFollowUp()) {
                 end(batch, new Handler.Call(stampNanos, rights.apply(batch.creator())));
+            } else {
+                queues.setBatches(queues.batches().with(batch.asBlocked(stampNanos)));
+                queues.watcher().batchEnded(batch.name());
             }
         }
     }
@@ -62,16 +67,17 @@ public final class FollowUps {
         if (result instanceof Result.Rejected refusal) {
             bookkeeping.afterRejection();
             // Blocked batches share their entries. The more they are, the less often each is tried.
-            long pauseNanos = RETRY_NANOS * (1 + queues.batches().blockedCount() / MOST_STEPS);
+            long pauseNanos = RETRY_NANOS * (1 + queues.batches().rejectedCount() / MOST_STEPS);
             after = batch.after(
                     new Batch.Ending(null, refusal.hint() + " (" + refusal.reason() + ")"),
-                    call.stampNanos() / RETRY_NANOS * RETRY_NANOS + pauseNanos);
+                    call.stampNanos() / RETRY_NANOS * RETRY_NANOS + pauseNanos,
+                    queues.follows(LevelRule.BLOCKED_BATCHES_LIMIT_OWN_QUEUE) ? call.stampNanos() : Deadline.NEVER);
         } else {
             bookkeeping.afterChange();
             ItemId id = ItemCodec.decodePushed(((Result.Bytes) result).bytes())
                     .ids()
                     .get(0);
-            after = batch.after(new Batch.Ending(id, ""), call.stampNanos() + SHOWN_NANOS);
+            after = batch.after(new Batch.Ending(id, ""), call.stampNanos() + SHOWN_NANOS, Deadline.NEVER);
             // The parent has counted this member since the batch was opened, and the push has counted it again.
             queues.setBatches(queues.batches().plus(parentId, -1, 0, 0));
         }

@@ -98,8 +98,31 @@ public final class Management {
             return new Result.Rejected(
                     Reason.QUEUE_NOT_EMPTY, "queue '" + queue.label() + "' holds " + Capacity.items(size));
         }
+        Result refusal = destroy.onlyIfEmpty() ? refusalIfInUse(queue) : null;
+        if (refusal != null) {
+            return refusal;
+        }
         queues.destroy(queue);
         return Result.number(size);
+    }
+
+    /** The schedule is not named, since listing it needs another right. */
+    private @Nullable Result refusalIfInUse(QueueView queue) {
+        if (!queues.follows(LevelRule.SCHEDULES_AND_KEPT_JOBS_PREVENT_DESTROY)) {
+            return null;
+        } else if (scheduled.anyPushesTo(queue.label())) {
+            return new Result.Rejected(
+                    Reason.QUEUE_NOT_EMPTY,
+                    "a schedule pushes to queue '" + queue.label()
+                            + "'; find it with 'ftq schedule list', and remove it");
+        }
+        long kept = DoneItems.countIn(queues.read(-queue.id()));
+        return kept == 0
+                ? null
+                : new Result.Rejected(
+                        Reason.QUEUE_NOT_EMPTY,
+                        "queue '" + queue.label() + "' keeps " + kept
+                                + (kept == 1 ? " finished job" : " finished jobs"));
     }
 
     private Result purge(QueueRef ref) {

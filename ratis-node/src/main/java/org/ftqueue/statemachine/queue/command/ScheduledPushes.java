@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue.command;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Identity;
@@ -37,6 +38,7 @@ import org.ftqueue.wire.queue.PushOps;
 import org.ftqueue.wire.queue.ScheduleOps;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /** Keeps the schedules of users, and pushes their items when the leader orders a {@link Step}. It knows no calendar. */
 public final class ScheduledPushes {
@@ -46,6 +48,9 @@ public final class ScheduledPushes {
     private static final int SPAN_BYTES = 36;
     private static final int RUN_BYTES = 112;
     private static final int OPTIONS_BYTES = 200;
+
+    /** The record and the attributes of a run that is still to be pushed, and the schedule's place among the overdue ones. */
+    private static final int RESERVED_BYTES = 768;
 
     /** Begins the key of {@link ScheduleDefinition#unique}. */
     private static final String KEY_PREFIX = "schedule:";
@@ -58,6 +63,12 @@ public final class ScheduledPushes {
 
     private TreePMap<String, StoredSchedule> byName = TreePMap.empty();
     private BytesByQueue heldBytes = BytesByQueue.NONE;
+
+    /** The names of the schedules that have a {@link StoredSchedule#rejectedDue}. Derived. */
+    private TreePSet<String> overdue = TreePSet.empty();
+
+    /** Whether the state may have changed since these were last tried. It only asks for an entry, and is no replicated state. */
+    private boolean changedSinceRetry = true;
 
     public ScheduledPushes(QueueTable queues, Handlers handlers) {
         this.queues = queues;
@@ -195,7 +206,7 @@ public final class ScheduledPushes {
     }
 
     /**
-     * Executes a step. A rejected push uses up its due time.
+     * Executes a step. The leader plans no further step for a due time whose push is rejected; {@link #retryOverdue} pushes it.
      *
      * @param rights returns what an identity may do now
      * @return a number: the code of the reason if this push is the first rejected one in a row, otherwise 0
@@ -209,19 +220,58 @@ public final class ScheduledPushes {
             return Result.number(0);
         }
         Instant due = Instant.ofEpochMilli(step.run().get().toMillis());
-        reclaimKey(schedule, stampNanos);
-        Result result =
-                push(schedule.definition(), due, new Handler.Call(stampNanos, rights.apply(schedule.creator())));
+        Result result = push(schedule, due, stampNanos, rights);
         if (result instanceof Result.Rejected refusal) {
-            String failure = refusal.hint() + " (" + refusal.reason() + ")";
-            put(schedule.after(step, Optional.of(new ScheduleInfo.Run(due, Optional.empty(), failure))));
+            put(schedule.after(step, Optional.of(runOf(due, result))));
             return Result.number(schedule.isFailing() ? 0 : refusal.reason().code());
         }
-        Pushed pushed = PushOps.PUSH_FOR_IDS.decodeReply(((Result.Bytes) result).bytes());
-        ScheduleInfo.Run run =
-                new ScheduleInfo.Run(due, Optional.of(pushed.ids().get(0)), "");
-        put(schedule.after(step, pushed.ready() == QueueCommand.STORED_BEFORE ? Optional.empty() : Optional.of(run)));
+        put(schedule.after(step, hasStored(result) ? Optional.of(runOf(due, result)) : Optional.empty()));
         return Result.number(0);
+    }
+
+    /**
+     * Tries the rejected due times again, in the first entry of each second of replicated time. Must be called once for each entry. Only
+     * an entry can remove the cause of a rejection, so the attempts need no entries of their own.
+     */
+    public void retryOverdue(boolean firstOfSecond, long stampNanos, Function<Identity, Permissions> rights) {
+        changedSinceRetry = !firstOfSecond;
+        if (!firstOfSecond || !hasOverdue()) {
+            return;
+        }
+        for (String name : overdue) {
+            StoredSchedule schedule = Objects.requireNonNull(byName.get(name));
+            Instant due = schedule.rejectedDue().orElseThrow();
+            Result result = push(schedule, due, stampNanos, rights);
+            put(schedule.afterRetry(runOf(due, result), hasStored(result)));
+        }
+    }
+
+    private boolean hasOverdue() {
+        return !overdue.isEmpty() && queues.follows(LevelRule.REJECTED_DUE_TIME_STAYS_DUE);
+    }
+
+    /** Must be called after each command that was applied. */
+    public void noteChange() {
+        changedSinceRetry = true;
+    }
+
+    /** Returns whether one more entry is needed, since a rejected due time may be pushed now. */
+    public boolean needsTime() {
+        return changedSinceRetry && hasOverdue();
+    }
+
+    private static ScheduleInfo.Run runOf(Instant due, Result push) {
+        return push instanceof Result.Rejected refusal
+                ? new ScheduleInfo.Run(due, Optional.empty(), refusal.hint() + " (" + refusal.reason() + ")")
+                : new ScheduleInfo.Run(due, Optional.of(pushed(push).ids().get(0)), "");
+    }
+
+    private static boolean hasStored(Result push) {
+        return !Result.isRejected(push) && pushed(push).ready() != QueueCommand.STORED_BEFORE;
+    }
+
+    private static Pushed pushed(Result push) {
+        return PushOps.PUSH_FOR_IDS.decodeReply(((Result.Bytes) push).bytes());
     }
 
     /** Takes the schedule's key from an item that a client has pushed with it, which could otherwise stand in for every run. */
@@ -274,9 +324,11 @@ public final class ScheduledPushes {
         return schedule.last().flatMap(ScheduleInfo.Run::item).equals(Optional.of(item));
     }
 
-    private Result push(ScheduleDefinition definition, Instant due, Handler.Call call) {
-        PushForIds push = new PushForIds(definition.pushFor(due));
-        return handlers.execute(handlers.of(push), call, push);
+    private Result push(StoredSchedule schedule, Instant due, long stampNanos, Function<Identity, Permissions> rights) {
+        reclaimKey(schedule, stampNanos);
+        PushForIds push = new PushForIds(schedule.definition().pushFor(due));
+        return handlers.execute(
+                handlers.of(push), new Handler.Call(stampNanos, rights.apply(schedule.creator())), push);
     }
 
     /** Adds or replaces a schedule, also one from a snapshot. */
@@ -292,7 +344,29 @@ public final class ScheduledPushes {
     }
 
     private void count(StoredSchedule schedule, int sign) {
-        heldBytes = heldBytes.plus(schedule.definition().queue(), sign * heldBytes(schedule));
+        heldBytes =
+                heldBytes.plus(schedule.definition().queue(), sign * (heldBytes(schedule) + reservedBytes(schedule)));
+        if (schedule.rejectedDue().isPresent()) {
+            String name = schedule.definition().name();
+            overdue = sign > 0 ? overdue.plus(name) : overdue.minus(name);
+        }
+    }
+
+    /** Returns whether a schedule has this queue, also a paused one. */
+    boolean anyPushesTo(Label queue) {
+        return heldBytes.of(queue) > 0;
+    }
+
+    /** Returns the part of {@link #heldBytes} that is for the pushes of rejected due times. */
+    public long reservedBytes() {
+        return all().stream().mapToLong(ScheduledPushes::reservedBytes).sum();
+    }
+
+    private static long reservedBytes(StoredSchedule schedule) {
+        ScheduleDefinition definition = schedule.definition();
+        return schedule.rejectedDue().isEmpty()
+                ? 0
+                : RESERVED_BYTES + HeapSize.bytes(definition.item().length) + heldBytes(definition.options());
     }
 
     /** Returns all schedules in the order of their names. Later changes do not show, so any thread may keep them. */
@@ -308,6 +382,8 @@ public final class ScheduledPushes {
     public void clear() {
         byName = TreePMap.empty();
         heldBytes = BytesByQueue.NONE;
+        overdue = TreePSet.empty();
+        changedSinceRetry = true;
     }
 
     /** Returns the bytes of heap that the schedules take, by their queues. */

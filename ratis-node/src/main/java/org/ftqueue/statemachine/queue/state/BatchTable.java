@@ -33,6 +33,12 @@ public final class BatchTable {
     private TreePSet<Turn> finished = TreePSet.empty();
     private long lastId;
     private int blocked;
+    private int rejected;
+
+    /** The batches that are blocked since a known time, by the queues of their follow-ups and by that time. */
+    private TreePMap<Label, TreePSet<Turn>> blockedByQueue = TreePMap.empty();
+
+    private int blockedInQueues;
     private BytesByQueue unfinishedBytes = BytesByQueue.NONE;
     private BytesByQueue finishedBytes = BytesByQueue.NONE;
     private long nextNanos = Deadline.NEVER;
@@ -49,6 +55,9 @@ public final class BatchTable {
         finished = other.finished;
         lastId = other.lastId;
         blocked = other.blocked;
+        rejected = other.rejected;
+        blockedByQueue = other.blockedByQueue;
+        blockedInQueues = other.blockedInQueues;
         unfinishedBytes = other.unfinishedBytes;
         finishedBytes = other.finishedBytes;
         nextNanos = other.nextNanos;
@@ -61,7 +70,7 @@ public final class BatchTable {
         return id == null ? null : byId.get(id);
     }
 
-    /** Returns the batch with this id if it is open or closed; otherwise null. */
+    /** Returns the batch with this id if its members still count; otherwise null. */
     public @Nullable Batch running(long id) {
         Batch batch = id == 0 ? null : byId.get(id);
         return batch != null && batch.ending() == null ? batch : null;
@@ -108,6 +117,31 @@ public final class BatchTable {
 
     public int blockedCount() {
         return blocked;
+    }
+
+    /** Returns how many are blocked by a rejection of their follow-ups. */
+    public int rejectedCount() {
+        return rejected;
+    }
+
+    /** Returns how many blocked batches have their follow-ups in this queue; 0 below level 9. */
+    public int blockedCount(Label queue) {
+        return blockedOf(queue).size();
+    }
+
+    /** Returns the one of these that has been blocked for longest. */
+    public Optional<Batch> firstBlocked(Label queue) {
+        return Optional.ofNullable(blockedByQueue.get(queue))
+                .map(turns -> existing(turns.first().id()));
+    }
+
+    private TreePSet<Turn> blockedOf(Label queue) {
+        return blockedByQueue.getOrDefault(queue, TreePSet.empty());
+    }
+
+    /** Returns how many count towards the limit for a new batch of this queue. A blocked batch can stay for ever, so it limits no other queue. */
+    public int countAgainst(Label queue) {
+        return unfinished.size() - blockedInQueues + blockedCount(queue);
     }
 
     /** Returns the bytes of heap that they take, with what time can add. */
@@ -168,7 +202,7 @@ public final class BatchTable {
             return this;
         }
         Batch after = before.plus(pending, done, failed);
-        if (after.dueNanos() != before.dueNanos()) {
+        if (after.dueNanos() != before.dueNanos() || after.blockedNanos() != before.blockedNanos()) {
             return with(after);
         }
         BatchTable next = new BatchTable(this);
@@ -186,6 +220,16 @@ public final class BatchTable {
             unfinishedBytes = unfinishedBytes.plus(batch.queue(), sign * batch.heldBytes());
         }
         blocked += batch.state() == BatchInfo.State.BLOCKED ? sign : 0;
+        rejected += batch.isRejected() ? sign : 0;
+        if (batch.isBlocked()) {
+            Turn since = new Turn(batch.blockedNanos(), batch.id());
+            TreePSet<Turn> turns = sign > 0
+                    ? blockedOf(batch.queue()).plus(since)
+                    : blockedOf(batch.queue()).minus(since);
+            blockedByQueue =
+                    turns.isEmpty() ? blockedByQueue.minus(batch.queue()) : blockedByQueue.plus(batch.queue(), turns);
+            blockedInQueues += sign;
+        }
         nextNanos = Math.min(firstNanos(unfinished), firstNanos(finished));
     }
 }

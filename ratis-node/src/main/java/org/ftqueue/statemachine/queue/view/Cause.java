@@ -19,6 +19,8 @@ public enum Cause {
     GROUP_PAUSED("groupPaused", false),
     /** Each ready job waits for a delayed job of its group. */
     GROUP_BLOCKED("groupBlocked", false),
+    /** A batch whose follow-up goes to this queue is blocked. */
+    BATCH_BLOCKED("batchBlocked", false),
     NO_WORKER("noWorker", false),
     FAILING("failing", false),
     PUSH_REFUSED("pushRefused", false),

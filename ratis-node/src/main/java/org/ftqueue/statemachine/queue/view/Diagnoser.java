@@ -85,13 +85,23 @@ final class Diagnoser {
         } else if (facts.sample().refusedNumber() != StoredItem.NO_NUMBER) {
             return new Verdict(Cause.PUSH_REFUSED, times.refusedMillis());
         }
-        Verdict whole = queue.leasedCount() > 0 ? orHungJob(withLeases()) : withoutLeases();
+        Verdict whole = orBlockedBatch(queue.leasedCount() > 0 ? orHungJob(withLeases()) : withoutLeases());
         // A pause is on purpose, so it hides no fault of the other groups.
         boolean faultless = !whole.isStuck() && (whole.isHealthy() || whole.cause() == Cause.RUNNING);
         return facts.pausedGroup()
                 .filter(group -> faultless)
                 .map(group -> new Verdict(Cause.GROUP_PAUSED, facts.readyMillis(group)))
                 .orElse(whole);
+    }
+
+    /** A fault of the jobs that are in the queue comes before a follow-up that is not there yet. */
+    private Verdict orBlockedBatch(Verdict ofJobs) {
+        return facts.listing()
+                .batches()
+                .firstBlocked(queue.label())
+                .filter(batch -> ofJobs.isHealthy() || (ofJobs.cause() == Cause.RUNNING && !ofJobs.isStuck()))
+                .map(batch -> new Verdict(Cause.BATCH_BLOCKED, facts.listing().readyMillis(batch.blockedNanos())))
+                .orElse(ofJobs);
     }
 
     private Verdict withoutLeases() {

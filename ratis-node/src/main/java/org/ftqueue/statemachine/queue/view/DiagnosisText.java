@@ -13,8 +13,11 @@ import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.items.FairGroup;
 import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.state.Batch;
+import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.view.Diagnoser.Verdict;
+import org.ftqueue.wire.BatchRemedy;
 import org.ftqueue.wire.SqsConsumers;
 import org.ftqueue.wire.SuggestedCommand;
 
@@ -35,6 +38,7 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
         // The other jobs of the queue may finish beside these.
         boolean partial = verdict.cause() == Cause.GROUP_PAUSED
                 || verdict.cause() == Cause.PUSH_REFUSED
+                || verdict.cause() == Cause.BATCH_BLOCKED
                 || (verdict.cause() == Cause.LONG_RUN && verdict.stillMillis() > times.finishedMillis());
         return verdict.isStuck() && !partial
                 ? new Sentence(
@@ -69,6 +73,7 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
                 new Sentence(
                         "each ready job waits behind a delayed job of its group" + blockedGroup() + lastFailure(),
                         "wait, or retry or delete that job; " + command("queue items --state delayed") + " lists it");
+            case BATCH_BLOCKED -> blockedBatch(verdict);
             case NO_WORKER -> noWorker();
             case FAILING ->
                 new Sentence(
@@ -170,6 +175,19 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
                 .map(item -> item.extras().group())
                 .map(group -> ", such as '" + group + "'")
                 .orElse("");
+    }
+
+    private Sentence blockedBatch(Verdict verdict) {
+        BatchTable batches = facts.listing().batches();
+        Batch batch = batches.firstBlocked(queue().label()).orElseThrow();
+        int others = batches.blockedCount(queue().label()) - 1;
+        String blocked = " with a follow-up for this queue has been blocked for " + span(verdict.stillMillis());
+        String further = others == 0 ? "" : "; further blocked batches: " + others;
+        return withNames
+                ? new Sentence(
+                        "batch '" + batch.name() + "'" + blocked + quoted(": ", batch.failure()) + further,
+                        BatchRemedy.of(batch.info(facts.listing().stampNanos())))
+                : new Sentence("a batch" + blocked + further, "'ftq batch list' names it");
     }
 
     private Sentence noWorker() {

@@ -18,6 +18,7 @@ import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.Glob;
+import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.FairSteps;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -31,6 +32,7 @@ public record QueueListing(
         NavigableMap<Integer, QueueView> queues,
         NavigableMap<Integer, QueueView> done,
         TreePMap<Label, Integer> ids,
+        BatchTable batches,
         long stampNanos,
         long dayMillis,
         QueueLimits limits,
@@ -46,6 +48,7 @@ public record QueueListing(
                 queues.freeze(),
                 queues.freezeDone(),
                 queues.ids(),
+                queues.batches(),
                 stampNanos,
                 queues.timeOfDay().millis(),
                 queues.limits(),

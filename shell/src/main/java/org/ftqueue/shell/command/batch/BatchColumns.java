@@ -8,6 +8,7 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.wire.BatchRemedy;
 
 /** Describes batches for {@code show} and {@code list}. Its sentences may contain control characters, which remarks make visible. */
 final class BatchColumns {
@@ -28,7 +29,8 @@ final class BatchColumns {
                 .column(Column.onlyData("leftMillis"), BatchInfo::leftMillis)
                 .column(Column.onlyData("timedOut"), BatchInfo::timedOut)
                 .column(Column.onlyData("followUp"), BatchInfo::followUp)
-                .column(Column.onlyData("failure"), batch -> batch.failure().isEmpty() ? Cell.ABSENT : batch.failure());
+                .column(Column.onlyData("failure"), batch -> batch.failure().isEmpty() ? Cell.ABSENT : batch.failure())
+                .column(Column.onlyData("always"), BatchInfo::always);
         return format == Format.TABLE ? table.column(Column.notPlain("progress").rank(1), BatchColumns::bar) : table;
     }
 
@@ -48,7 +50,7 @@ final class BatchColumns {
         return (int) ((part * BAR_WIDTH + all - 1) / all);
     }
 
-    /** Returns why the follow-up cannot be pushed; empty unless the batch is blocked. */
+    /** Returns why the batch is blocked, and the remedy; otherwise empty. */
     static Optional<String> blockage(BatchInfo batch) {
         return batch.state() == BatchInfo.State.BLOCKED ? Optional.of(followUp(batch)) : Optional.empty();
     }
@@ -57,13 +59,17 @@ final class BatchColumns {
     static String followUp(BatchInfo batch) {
         String queue = "queue '" + batch.queue() + "'"
                 + batch.parent().map(parent -> " (batch '" + parent + "')").orElse("");
-        String latest = ", or in " + ItemWords.span(Instant.EPOCH, Instant.ofEpochMilli(batch.leftMillis()));
+        String left = ItemWords.span(Instant.EPOCH, Instant.ofEpochMilli(batch.leftMillis()));
+        String condition =
+                batch.always() ? "no member is pending, or in " + left : "all members are done; time left: " + left;
         return switch (batch.state()) {
-            case OPEN ->
-                "the follow-up goes to " + queue + " when the batch is closed and no member is pending" + latest;
-            case CLOSED -> "the follow-up goes to " + queue + " when no member is pending" + latest;
+            case OPEN -> "the follow-up goes to " + queue + " when the batch is closed and " + condition;
+            case CLOSED -> "the follow-up goes to " + queue + " when " + condition;
             case BLOCKED ->
-                "batch '" + batch.name() + "' is blocked, and keeps trying to push its follow-up: " + batch.failure();
+                batch.isBlockedByMembers()
+                        ? "batch '" + batch.name() + "' is blocked: " + batch.failure() + "; " + BatchRemedy.of(batch)
+                        : "batch '" + batch.name() + "' is blocked, and keeps trying to push its follow-up: "
+                                + batch.failure();
             case UNKNOWN -> "this version of ftq does not know the state of the batch";
             case FINISHED ->
                 (batch.timedOut() ? "the batch timed out; " : "") + "the follow-up is item "

@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
         description = {
             "Open a batch, and name its follow-up.",
             "Add members with 'ftq queue push --batch', in any queues, and then close the batch.",
+            "If members fail, the batch is blocked until they are retried and done.",
             "Opening an equal batch again changes nothing."
         },
         footer = {
@@ -48,7 +49,7 @@ final class BatchOpen extends ShellCommand {
     @Option(
             names = "--within",
             paramLabel = "DURATION",
-            description = "Push the follow-up after this time anyway, with the attribute pending (default: 30d).")
+            description = "Time limit, after which an unfinished batch is blocked (default: 30d).")
     private Duration within = Duration.ofMillis(BatchDefinition.DEFAULT_WITHIN_MILLIS);
 
     @Option(
@@ -59,6 +60,12 @@ final class BatchOpen extends ShellCommand {
 
     @Option(names = "--group", paramLabel = "KEY", description = "Group of the follow-up: its tenant in a fair queue.")
     private @Nullable String group;
+
+    @Option(
+            names = "--always",
+            description =
+                    "Push the follow-up even if members have failed, and at the time limit with the attribute pending.")
+    private boolean always;
 
     @Override
     protected ExitCode run(Invocation shell) {
@@ -72,7 +79,8 @@ final class BatchOpen extends ShellCommand {
                 Item.of(then.get(1)),
                 within.toMillis(),
                 Optional.ofNullable(parent).map(text -> RowOptions.key("--batch", text)),
-                Optional.ofNullable(group).map(text -> RowOptions.key("--group", text))));
+                Optional.ofNullable(group).map(text -> RowOptions.key("--group", text)),
+                always));
         Operations operations = new Operations(shell);
         Operations.Done done = operations.change(new QueueCommand.OpenBatch(batch));
         boolean changed = done.number() > 0;

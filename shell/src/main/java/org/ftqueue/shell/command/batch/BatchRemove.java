@@ -43,9 +43,14 @@ final class BatchRemove extends ShellCommand {
                     "Remove all batches whose follow-ups go to this queue, and print their number. Needs read on it.")
     private @Nullable Label queue;
 
+    @Option(names = "--blocked", description = "With --then: remove only the blocked batches.")
+    private boolean blocked;
+
     @Override
     protected ExitCode run(Invocation shell) {
-        if (batch != null && queue == null) {
+        if (blocked && queue == null) {
+            throw Failure.usage("--blocked needs --then LABEL; 'ftq batch list' shows the queues");
+        } else if (batch != null && queue == null) {
             return removeOne(shell, RowOptions.key("the name of a batch", batch));
         } else if (batch != null || queue == null) {
             throw Failure.usage("give either the name of a batch or --then LABEL; 'ftq batch list' shows both");
@@ -53,12 +58,13 @@ final class BatchRemove extends ShellCommand {
         return removeAll(shell, queue);
     }
 
-    private static ExitCode removeAll(Invocation shell, Label queue) {
+    private ExitCode removeAll(Invocation shell, Label queue) {
         if (shell.options().requestId().isPresent()) {
             throw Failure.usage("--then sends one request for each batch; run it again without --request-id");
         }
-        shell.confirm("remove all batches of the queue '" + queue + "', with their follow-ups");
-        long removed = new BulkRemoval(shell, queue).run();
+        shell.confirm("remove all " + (blocked ? "blocked " : "") + "batches of the queue '" + queue
+                + "', with their follow-ups");
+        long removed = new BulkRemoval(shell, queue, blocked).run();
         return shell.print(Result.one(Field.everywhere("removed", removed)));
     }
 

@@ -6,6 +6,7 @@ import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Label;
 import org.ftqueue.shell.command.queue.EndWaitOption;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -17,10 +18,10 @@ import picocli.CommandLine.Mixin;
         name = "show",
         description = {
             "Show the progress of a batch.",
-            "It is open, closed, blocked (its follow-up was rejected, and is retried) or finished.",
+            "It is open, closed, blocked (by failed members, its time limit or a rejected follow-up) or finished.",
             "In the bar, # is done, x has failed and . is pending.",
-            "--wait returns when the batch is finished, also if members have failed; at the timeout it shows",
-            "the batch, with exit code 3.",
+            "--wait returns when the batch is finished. If failed members or its time limit block it, and at the",
+            "timeout, it shows the batch and exits with code 3.",
             "Plain output has five columns, separated by tabs: name, state, pending, done, failed."
         },
         footer = {
@@ -43,7 +44,9 @@ final class BatchShow extends ShellCommand {
         BatchInfo batch = read(name, operations, shell);
         Output output = shell.output();
         output.print(BatchColumns.of(output.format()).one(batch));
-        if (output.forPeople()) {
+        if (wait.duration().isPresent() && batch.isBlockedByMembers()) {
+            throw new Failure(ExitCode.EMPTY, BatchColumns.followUp(batch));
+        } else if (output.forPeople()) {
             output.remark(BatchColumns.followUp(batch));
         }
         return wait.exitCode(

@@ -11,7 +11,7 @@ import org.ftqueue.shell.render.StatusLine;
 import org.ftqueue.wire.queue.JobOps;
 
 /**
- * Shows a batch while a command waits for it: a bar on a terminal, and everywhere a line when it becomes blocked. It reads the state of
+ * Shows a batch while a command waits for it: a bar on a terminal, and everywhere a line when its follow-up is rejected. It reads the state of
  * the connected node, which adds nothing to the log. For one thread.
  */
 final class BatchWatch implements AutoCloseable {
@@ -33,7 +33,7 @@ final class BatchWatch implements AutoCloseable {
 
     private void show(BatchInfo batch) {
         Optional<String> blockage = BatchColumns.blockage(batch);
-        if (blockage.isPresent() && !blockageTold) {
+        if (blockage.isPresent() && !batch.isBlockedByMembers() && !blockageTold) {
             blockageTold = true;
             status.ifPresent(StatusLine::clear);
             output.remark(blockage.get());

@@ -21,9 +21,11 @@ import org.ftqueue.wire.queue.JobOps;
 final class BulkRemoval {
     private final Invocation shell;
     private final Label queue;
+    private final boolean onlyBlocked;
     private final AtomicLong removed = new AtomicLong();
 
-    BulkRemoval(Invocation shell, Label queue) {
+    BulkRemoval(Invocation shell, Label queue, boolean onlyBlocked) {
+        this.onlyBlocked = onlyBlocked;
         this.shell = shell;
         this.queue = queue;
     }
@@ -56,6 +58,7 @@ final class BulkRemoval {
         shell.clients().usesSession(client);
         return CompletableFuture.allOf(batches.stream()
                 .filter(batch -> batch.queue().equals(queue))
+                .filter(batch -> !onlyBlocked || batch.state() == BatchInfo.State.BLOCKED)
                 .map(batch -> remove(client, batch.name()))
                 .toArray(CompletableFuture<?>[]::new));
     }

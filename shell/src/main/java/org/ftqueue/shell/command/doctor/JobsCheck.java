@@ -18,6 +18,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.wire.BatchRemedy;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.ManagementOps;
 
@@ -152,7 +153,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
                                 run -> warning(
                                         "schedule " + schedule.definition().name(),
                                         "its last push was rejected: " + run.failure(),
-                                        "fix that cause, or remove it with 'ftq schedule remove'; missed runs are not repeated"))
+                                        "fix that cause, and the cluster pushes the latest missed run; 'ftq schedule remove' removes the schedule"))
                         .stream())
                 .toList();
         return failing.isEmpty() && !all.isEmpty()
@@ -164,9 +165,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
         List<Finding> blocked = unfinished.stream()
                 .filter(batch -> batch.state() == BatchInfo.State.BLOCKED)
                 .map(batch -> warning(
-                        "batch " + batch.name(),
-                        "its follow-up is blocked: " + batch.failure(),
-                        "fix that cause, and the cluster pushes the follow-up; 'ftq batch remove' drops it"))
+                        "batch " + batch.name(), "its follow-up is blocked: " + batch.failure(), BatchRemedy.of(batch)))
                 .toList();
         return blocked.isEmpty() && !unfinished.isEmpty()
                 ? List.of(ok("batches", unfinished.size() + " unfinished, none blocked"))

@@ -38,7 +38,9 @@ public record Report(List<Finding> findings) {
     private static Finding withoutLabels(Finding row) {
         String subject = row.subject().replaceFirst("(?s)^(queue|schedule|batch) .*", "a $1");
         String end = subject.equals(row.subject()) ? SpaceCheck.LARGEST : ": ";
-        String remedy = row.check().equals(StuckQueues.CHECK) ? "'ftq doctor' has the remedy" : row.remedy();
+        String remedy = row.check().equals(StuckQueues.CHECK) || subject.equals("a batch")
+                ? "'ftq doctor' has the remedy"
+                : row.remedy();
         return new Finding(row.check(), subject, row.verdict(), row.finding().split(end, 2)[0], remedy);
     }
 

@@ -203,7 +203,9 @@ public final class QueueCommands extends CommandGroup {
         @Mixin
         private QueueArgument argument;
 
-        @Option(names = "--force", description = "Delete the queue even if it is not empty; its items are deleted too.")
+        @Option(
+                names = "--force",
+                description = "Delete the queue even if it has items, kept jobs or a schedule. The schedule stays.")
         private boolean force;
 
         @Override

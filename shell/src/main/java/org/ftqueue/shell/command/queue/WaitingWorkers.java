@@ -45,7 +45,12 @@ final class WaitingWorkers {
             return ManagementOps.LIST_DETAILS.decodeReply(reply).queues().stream()
                     .filter(found -> !(queue instanceof QueueRef.ById byId)
                             || found.summary().id() == byId.id())
-                    .filter(found -> withItems || found.summary().size() + found.leased() + found.delayed() == 0)
+                    .filter(found -> withItems
+                            || found.summary().size()
+                                            + found.leased()
+                                            + found.delayed()
+                                            + found.outcomes().done()
+                                    == 0)
                     .mapToInt(found -> found.traffic().waiting())
                     .sum();
         } catch (Failure failure) {

@@ -32,7 +32,8 @@ class BatchColumnsTest {
                 false,
                 Optional.empty(),
                 "",
-                "");
+                "",
+                false);
         assertThat(BatchColumns.bar(batch)).isEqualTo(bar);
     }
 }

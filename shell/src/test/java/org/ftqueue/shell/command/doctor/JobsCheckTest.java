@@ -34,7 +34,8 @@ class JobsCheckTest {
                 false,
                 Optional.empty(),
                 "queue 'payroll' is full",
-                "");
+                "",
+                false);
         return new JobsCheck(
                         () -> new JobsCheck.Jobs(List.of(), Collections.nCopies(count, batch), List.of(), List.of()))
                 .examine();
@@ -75,6 +76,35 @@ class JobsCheckTest {
         assertThat(new Report(rows).withoutLabels().toString())
                 .contains("paused")
                 .doesNotContain("payroll", "acme");
+    }
+
+    @Test
+    void aBatchThatItsMembersBlockHasTheCommandsThatEndItsWait() {
+        Label name = Label.of("payroll");
+        BatchInfo batch = new BatchInfo(
+                name,
+                BatchInfo.State.BLOCKED,
+                0,
+                1,
+                2,
+                name,
+                Optional.empty(),
+                0,
+                false,
+                Optional.empty(),
+                "2 members have failed",
+                "",
+                false);
+        Report report = new Report(
+                new JobsCheck(() -> new JobsCheck.Jobs(List.of(), List.of(batch), List.of(), List.of())).examine());
+
+        assertThat(report.toString())
+                .contains(
+                        "2 members have failed",
+                        "queue retry",
+                        "'ftq batch close --always payroll'",
+                        "'ftq batch remove payroll'");
+        assertThat(report.withoutLabels().toString()).doesNotContain("payroll");
     }
 
     @Test
