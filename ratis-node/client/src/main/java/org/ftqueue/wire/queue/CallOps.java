@@ -18,7 +18,7 @@ public final class CallOps {
     public static final Op<RememberedPush, PushedCall> PUSH_REMEMBERED = ROWS.add(new Op<>(
             new Op.Id(0x5d, "push", " that its job remembers", NINTH),
             RememberedPush.class,
-            (out, push) -> PushTable.write(digest(lease(out, push.lease()), push.call()), push.push()),
+            (out, push) -> PushTable.write(RememberedCalls.digest(lease(out, push.lease()), push.call()), push.push()),
             (in, level) -> new RememberedPush(lease(in), digest(in), PushTable.read(in, level)),
             CallOps::decodeReply,
             push -> PushTable.growth(push.push()).plusBytes(RememberedCalls.MOST_BYTES_OF_A_CALL),
@@ -50,10 +50,6 @@ public final class CallOps {
         boolean skipped = in.flag("skipped");
         boolean remembered = in.flag("remembered");
         return new PushedCall(ItemCodec.decodePushed(in.rest()), skipped, remembered);
-    }
-
-    static WireWriter digest(WireWriter out, CallDigest call) {
-        return out.u64(call.high()).u64(call.low());
     }
 
     private static CallDigest digest(WireReader in) {

@@ -53,8 +53,12 @@ public final class RememberedCalls {
     /** Returns them with one more. They must not be {@link #isFull full}. */
     public RememberedCalls plus(CallDigest call, ItemId first) {
         WireWriter out = new WireWriter(calls.length + CALL_BYTES).raw(calls);
-        ItemCodec.id(CallOps.digest(out, call), first);
+        ItemCodec.id(digest(out, call), first);
         return new RememberedCalls(out.toByteArray());
+    }
+
+    static WireWriter digest(WireWriter out, CallDigest call) {
+        return out.u64(call.high()).u64(call.low());
     }
 
     /** Returns the length of the field with its tag and length, in bytes; 0 without calls. */
