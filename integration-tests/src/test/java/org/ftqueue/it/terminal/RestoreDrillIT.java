@@ -59,7 +59,7 @@ class RestoreDrillIT {
                         "reports",
                         "held",
                         "this cluster has TLS",
-                        "--except=held --dir ",
+                        "/rehearsal --all --except=held\n",
                         "do not go to this copy");
 
         startWorker();

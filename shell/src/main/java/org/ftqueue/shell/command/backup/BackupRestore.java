@@ -103,7 +103,7 @@ final class BackupRestore extends ShellCommand {
             }
             date = RestoreNotes.date(backup.state());
             List<String> notes = RestoreNotes.of(backup.state(), Instant.now());
-            List<String> steps = RestoreNotes.steps(backup.state(), paused, "");
+            List<String> steps = RestoreNotes.steps(backup.state(), paused);
             cluster = Restore.of(backup, config, new Restore.Changes(paused, Optional.empty()));
             requireNotBegun(cluster, config);
             cluster.writeTo(config.dataOf(node), node);

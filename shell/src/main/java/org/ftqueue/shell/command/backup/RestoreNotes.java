@@ -58,13 +58,11 @@ public final class RestoreNotes {
 
     /**
      * Returns the lines that the operator must see in every format: the access keys, and how to resume. Call it before the queues are paused.
-     *
-     * @param clusterOption the words that send a command to the new cluster, each after a space; may be empty
      */
-    public static List<String> steps(Replica state, boolean paused, String clusterOption) {
-        List<String> lines = new ArrayList<>(keys(state, clusterOption));
+    public static List<String> steps(Replica state, boolean paused) {
+        List<String> lines = new ArrayList<>(keys(state));
         if (paused) {
-            lines.addAll(pause(state, clusterOption));
+            lines.addAll(pause(state));
         } else {
             lines.add("workers get jobs as soon as the nodes run, because of --no-paused");
         }
@@ -73,12 +71,12 @@ public final class RestoreNotes {
 
     /** Returns the lines for a recovered state whose queues are about to be paused. */
     static List<String> ofRecovery(Replica state) {
-        return steps(state, true, "").stream()
+        return steps(state, true).stream()
                 .map(line -> line.startsWith(PREFIX) ? line : Character.toUpperCase(line.charAt(0)) + line.substring(1))
                 .toList();
     }
 
-    private static List<String> keys(Replica state, String clusterOption) {
+    private static List<String> keys(Replica state) {
         List<String> lines = state.restoredKeys().stream()
                 .filter(key -> key.leftMillis().orElse(Long.MAX_VALUE) > 0)
                 .map(key -> "  " + key.id() + " of " + ShellWord.of(key.name()))
@@ -87,19 +85,19 @@ public final class RestoreNotes {
             lines.add(
                     0,
                     "these access keys are valid until they expire, also if they were revoked since; 'ftq access"
-                            + " revoke-key ID" + clusterOption + "' revokes one:");
+                            + " revoke-key ID' revokes one:");
         }
         return lines;
     }
 
-    private static List<String> pause(Replica state, String clusterOption) {
+    private static List<String> pause(Replica state) {
         List<String> lines = endingJobs(state);
         List<Label> pausedBefore = state.restoredQueues().paused();
         if (!pausedBefore.isEmpty()) {
             lines.add("queues that were paused already: " + pausedBefore.size()
                     + "; the next command leaves them paused, and --all without --except resumes them too");
         }
-        lines.add("all queues are paused; to let workers continue, run: " + resume(pausedBefore) + clusterOption);
+        lines.add("all queues are paused; to let workers continue, run: " + resume(pausedBefore));
         return lines;
     }
 

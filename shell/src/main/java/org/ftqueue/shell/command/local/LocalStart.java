@@ -34,7 +34,6 @@ import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalSettings;
 import org.ftqueue.shell.local.NewCluster;
-import org.ftqueue.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -182,10 +181,7 @@ final class LocalStart extends ShellCommand {
                                 + " the default directory for your usual cluster");
             }
             List<String> notes = new ArrayList<>(RestoreNotes.of(state.state(), Instant.now()));
-            List<String> steps = RestoreNotes.steps(
-                    state.state(),
-                    pause.pauses(),
-                    " --dir " + ShellWord.of(path.toAbsolutePath().normalize()));
+            List<String> steps = RestoreNotes.steps(state.state(), pause.pauses());
             if (state.state().isAccessControlled()) {
                 tls = true;
                 notes.add("access control is on, so this cluster has TLS; your client '" + ClusterChoice.USER

@@ -24,15 +24,15 @@ class RestoreNotesTest {
             assertThat(state.changeRestoredAccess(Identity.node("n1"), AccessCodec.encode(key)))
                     .isInstanceOf(Outcome.Applied.class);
 
-            assertThat(RestoreNotes.steps(state, true, " --dir copy"))
+            assertThat(RestoreNotes.steps(state, true))
                     .contains("  0123abcd of shop")
-                    .endsWith("all queues are paused; to let workers continue, run: ftq queue resume --all --dir copy");
-            assertThat(RestoreNotes.steps(state, false, ""))
+                    .endsWith("all queues are paused; to let workers continue, run: ftq queue resume --all");
+            assertThat(RestoreNotes.steps(state, false))
                     .contains("  0123abcd of shop")
                     .noneMatch(line -> line.contains("resume"));
 
             state.restoredQueues().pauseAll();
-            assertThat(RestoreNotes.steps(state, true, ""))
+            assertThat(RestoreNotes.steps(state, true))
                     .anyMatch(line -> line.contains("--all without --except resumes them too"))
                     .anyMatch(line -> line.contains("ftq queue resume --all --except="));
         }
