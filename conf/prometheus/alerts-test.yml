@@ -648,6 +648,28 @@ tests:
   # Four queues stand still from the start. The follower's series, the pause and the first run of unknown length raise no alert.
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_raft_role{job="ftqueue", instance="n1:7301", role="leader"}', values: '1x40'}
+      - {series: 'ftqueue_queue_held_groups{job="ftqueue", instance="n1:7301", queue="events"}', values: '1x25 stale'}
+      - {series: 'ftqueue_queue_standstill_seconds{job="ftqueue", instance="n1:7301", queue="events", cause="groupHeld"}', values: '60+60x25 stale'}
+      - {series: 'ftqueue_queue_standstill_seconds{job="ftqueue", instance="n1:7301", cause="groupHeld"}', values: '60+60x25 stale'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: FtqueueGroupsHeld, exp_alerts: []}
+      - eval_time: 6m
+        alertname: FtqueueGroupsHeld
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'events', severity: 'warning'}
+            exp_annotations:
+              summary: "Groups of queue 'events' wait for their dead letters"
+              description: "Find the job with 'ftq doctor' or 'ftq queue show LABEL'. Then run 'ftq queue retry LABEL ID', 'ftq queue delete LABEL ID', or 'ftq queue set LABEL --skip-dead on'."
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Groups of a queue wait for their dead letters"
+              description: "Find the job with 'ftq doctor' or 'ftq queue show LABEL'. Then run 'ftq queue retry LABEL ID', 'ftq queue delete LABEL ID', or 'ftq queue set LABEL --skip-dead on'."
+      - {eval_time: 20m, alertname: FtqueueQueueStuck, exp_alerts: []}
+      - {eval_time: 28m, alertname: FtqueueGroupsHeld, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_raft_role{job="ftqueue", instance="n1:7301", role="leader"}', values: '1x70'}
       - {series: 'ftqueue_raft_role{job="ftqueue", instance="n2:7301", role="leader"}', values: '0x70'}
       - {series: 'ftqueue_queue_standstill_seconds{job="ftqueue", instance="n1:7301", queue="mail", cause="noWorker"}', values: '0+60x30 stale'}

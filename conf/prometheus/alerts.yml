@@ -261,17 +261,28 @@ groups:
   - name: ftqueue-queues
     rules:
       # Only the leader sees all workers and refusals. A pause is on purpose. A run of unknown length gets the default timeout of workers.
-      # A blocked batch has an alert of its own.
+      # A blocked batch and a held group have alerts of their own.
       - alert: FtqueueQueueStuck
         expr: >-
           max by (job, queue) (
-          (ftqueue_queue_standstill_seconds{cause!~"paused|groupPaused|running|batchBlocked"} > 900
+          (ftqueue_queue_standstill_seconds{cause!~"paused|groupPaused|running|batchBlocked|groupHeld"} > 900
           or ftqueue_queue_standstill_seconds{cause="running"} > 3600)
           and on (job, instance) ftqueue_raft_role{role="leader"} == 1)
         labels: {severity: warning}
         annotations:
           summary: The work of {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }} has stood still for {{ $value | humanizeDuration }}
           description: Read the cause and the remedy with 'ftq doctor' or 'ftq queue show LABEL'.
+
+      # The second series covers the queues without series of their own.
+      - alert: FtqueueGroupsHeld
+        expr: >-
+          max by (job, queue) (ftqueue_queue_held_groups) > 0
+          or max by (job, queue) (ftqueue_queue_standstill_seconds{cause="groupHeld", queue=""}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Groups of {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }} wait for their dead letters
+          description: Find the job with 'ftq doctor' or 'ftq queue show LABEL'. Then run 'ftq queue retry LABEL ID', 'ftq queue delete LABEL ID', or 'ftq queue set LABEL --skip-dead on'.
 
       # Items in dead-letter queues wait for a person. A pause has the next alerts.
       # More workers do not help a tenant that its own limit holds back. Such a tenant is deliverable only for moments.

@@ -11,7 +11,7 @@ from typing import Any, Protocol
 from . import commands
 from ._connection._engine import Engine, ItemWait, complete
 from ._connection._failures import DescribedError, describe
-from ._worker import _clock, _deaths, _exits, _left_jobs, _presence
+from ._worker import _clock, _deaths, _exits, _held_group, _left_jobs, _presence
 from ._worker._causes import TakenBackError
 from ._worker._excuses import uncounted_deliveries
 from ._worker._held_takes import HoldingWait, TakeSession
@@ -455,6 +455,7 @@ class Worker:
         self._waiting.remove(run.item)
         self._busy += 1
         try:
+            line += await _held_group.note(self._engine.execute, run.item.queue, run.item.group, run.item.id)
             await _deaths.report(self._options.application.report_death, item_of(run), line, raised)
         finally:
             self._busy -= 1

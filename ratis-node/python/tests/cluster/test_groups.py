@@ -59,6 +59,21 @@ class FairQueueTest(WithNodes):
         self.assertEqual([client.retry_group(f"{jobs}.dead", group) for group in ("t1", "t12")], [0, 1])
         self.assertEqual([item.state for item in client.items(jobs)], ["leased", "ready"])
 
+    def test_the_error_of_a_death_says_whether_the_group_waits(self):
+        def reject(item):
+            raise ftqueue.PermanentFailureError("no such account")
+
+        for settings, waits in (({"skip_dead": False}, True), ({"skip_dead": True}, False), ({"fair": True}, False)):
+            with self.subTest(settings):
+                jobs = self.queue()
+                self.client.configure(jobs, **settings)
+                self.client.push(jobs, "a", group="ann")
+                with self.assertLogs("ftqueue", "ERROR") as logged:
+                    self.client.work(jobs, reject, until_empty=True)
+                (dead,) = self.client.items(jobs)
+                note = f"its group 'ann' now waits for it: run 'ftq queue retry {jobs} {dead.id}'"
+                self.assertEqual([note in line for line in logged.output], [waits])
+
     def test_a_worker_that_ends_at_paused_groups_says_so(self):
         jobs = self.queue()
         self.client.configure(jobs, fair=True)

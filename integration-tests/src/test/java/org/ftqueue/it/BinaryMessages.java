@@ -229,6 +229,7 @@ final class BinaryMessages {
                 new QueueCommand.Query.Status(NO_QUEUE, ItemId.parse("9-3")),
                 new QueueCommand.Query.ShowBatch(NO_BATCH),
                 new QueueCommand.Query.Sent(List.of(7L)),
+                new QueueCommand.Query.HoldOfGroup(NO_QUEUE, Label.of("g")),
                 new QueueCommand.Query.ListGroups(NO_QUEUE, 7, Optional.empty()),
                 new QueueCommand.Query.ListBatches(Optional.of(NO_BATCH)),
                 new SqsCommands.SqsDescribe(Label.of("no such queue")),

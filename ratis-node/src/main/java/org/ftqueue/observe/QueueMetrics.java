@@ -45,6 +45,8 @@ final class QueueMetrics implements MultiCollector {
                 gauge("ftqueue_queue_paused", "1 while the queue is paused and delivers nothing");
         private final GaugeSnapshot.Builder groups =
                 gauge("ftqueue_queue_groups", "Groups of a fair queue that have items");
+        private final GaugeSnapshot.Builder heldGroups =
+                gauge("ftqueue_queue_held_groups", "Ordered groups that wait for a dead letter");
         private final GaugeSnapshot.Builder oldestDeliverable = gauge(
                 "ftqueue_queue_oldest_deliverable_seconds",
                 "For how long the oldest item of a fair queue has been ready that its own group does not hold back");
@@ -78,6 +80,9 @@ final class QueueMetrics implements MultiCollector {
             add(paused, queue.settings().paused() ? 1 : 0, QUEUE, label);
             if (queue.settings().fairness().fair()) {
                 add(groups, queue.groups(), QUEUE, label);
+            }
+            if (queue.heldGroups() > 0) {
+                add(heldGroups, queue.heldGroups(), QUEUE, label);
             }
             ranked.groupWaits().ifPresent(waits -> {
                 add(oldestDeliverable, waits.deliverableMillis() / MILLIS_PER_SECOND, QUEUE, label);
@@ -138,6 +143,7 @@ final class QueueMetrics implements MultiCollector {
                     waiting.build(),
                     paused.build(),
                     groups.build(),
+                    heldGroups.build(),
                     oldestDeliverable.build(),
                     oldestPaused.build(),
                     fullestGroup.build(),

@@ -34,6 +34,7 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
@@ -200,6 +201,32 @@ class DiagnosisTest {
                         "running",
                         "leased by ann",
                         stage -> stage.push(1).reportEvery(HOUR)),
+                stuck(
+                        "a group behind a dead letter",
+                        "groupHeld",
+                        "run 'ftq queue retry jobs 1-0', or skip",
+                        stage -> stage.holdGroup("acme", 3).work(10)),
+                stuck(
+                        "a held group while others go on",
+                        "groupHeld",
+                        "group 'acme' waits for its dead letter 1-0",
+                        stage -> stage.holdGroup("acme", 3).runShortJobs()),
+                stuck(
+                        "a held group without later jobs",
+                        "groupHeld",
+                        "'ftq queue delete jobs 1-0'",
+                        stage -> stage.holdGroup("acme", 1)),
+                stuck(
+                        "a held group beside another cause",
+                        "paused",
+                        "also, group 'acme' waits for its dead letter 1-0",
+                        stage -> stage.holdGroup("acme", 3).apply(new QueueCommand.Pause(QUEUE))),
+                quiet(
+                        "a dead letter that its group skips",
+                        "working",
+                        stage -> stage.apply(QueueCommand.Configure.skipDead(QUEUE, true))
+                                .holdGroup("acme", 3)
+                                .runShortJobs()),
                 stuck("a group behind a retry", "groupBlocked", "such as 'acme'; last failure: ", Stage::blockGroup),
                 stuck(
                         "failures behind jobs for next week",
@@ -370,6 +397,44 @@ class DiagnosisTest {
     }
 
     @Test
+    void theOldestHoldIsNamedToReadersOnlyAndItsRetryEndsTheAlarm() {
+        Stage stage = new Stage()
+                .holdGroup("zeta", 2)
+                .warmUp(HOUR)
+                .holdGroup("acme", 2)
+                .work(10);
+
+        assertThat(stage.diagnosis("admin").text())
+                .startsWith("group 'zeta' waits for its dead letter 1-0, which failed 60 min ago; 2 groups are held")
+                .endsWith("'ftq queue retry --all jobs' retries all");
+        QueueDetails shown = stage.replica.queueOverview(9).queues().get(0).details();
+        assertThat(shown.heldGroups()).isEqualTo(2);
+        assertThat(shown.traffic().diagnosis().orElseThrow().text())
+                .startsWith("2 groups wait for their dead letters")
+                .doesNotContain("zeta", "1-0");
+
+        // The time for which nothing has finished is no fault of the next job.
+        assertThat(stage.push(1).diagnosis("admin").cause()).isEqualTo("groupHeld");
+
+        stage.apply(new QueueCommand.RetryItems(QUEUE, List.of(ItemId.parse("1-0"), ItemId.parse("1-2"))));
+        assertThat(stage.watch(90 * SECOND))
+                .noneMatch(Diagnosis::isStuck)
+                .last()
+                .matches(Diagnosis::healthy);
+    }
+
+    @Test
+    void aFormerDeadLetterQueueIsNamedOnlyToItsReaders() {
+        Stage stage = new Stage().deadLettersTo("payroll").holdGroup("acme", 2).deadLettersTo("jobs.dead");
+
+        assertThat(stage.diagnosis("admin").text()).contains("'ftq queue retry payroll 1-0'");
+        assertThat(stage.diagnosis("bob").text()).contains("dead letter 1-0").doesNotContain("payroll");
+
+        stage.apply(new QueueCommand.RetryItems(GuardedQueues.queue("payroll"), List.of(ItemId.parse("1-0"))));
+        assertThat(stage.diagnosis("admin").cause()).isNotEqualTo("groupHeld");
+    }
+
+    @Test
     void deadLettersAndTheCheckpointOfAnOutboxAreNoWork() {
         Stage stage = new Stage().push(1).reject();
         stage.queues.create("ftq.outbox.1");
@@ -516,6 +581,21 @@ class DiagnosisTest {
         /** Pushes a job, which this worker takes and does not end. */
         Stage hold(String worker) {
             return push(1).apply(new QueueCommand.TakeItems(new QueueCommand.Take(List.of(QUEUE), 1, HOUR), worker));
+        }
+
+        /** Pushes jobs to a group, and rejects the first. */
+        Stage holdGroup(String group, int count) {
+            Lease first = new Lease(
+                    1,
+                    replica.queueOverview(9).queues().get(0).details().summary().pushed(),
+                    1);
+            return push(count, PushOptions.NONE.inGroup(Label.of(group)))
+                    .apply(new QueueCommand.TakeItems(new QueueCommand.Take(List.of(QUEUE), 1, HOUR), "ann"))
+                    .apply(new QueueCommand.Reject(first));
+        }
+
+        Stage deadLettersTo(String label) {
+            return apply(new QueueCommand.SetOptions(QUEUE, new QueueOptions(20, Optional.of(Label.of(label)))));
         }
 
         Stage runShortJobs() {

@@ -28,6 +28,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.statemachine.Rig;
+import org.ftqueue.wire.GroupHoldText;
 import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +51,10 @@ abstract class WorkerFixture {
 
     final List<String> heard = new ArrayList<>();
     final List<String> backPressure = new ArrayList<>();
+
+    /** For each death, the end of its line in the log. */
+    final List<String> deathNotes = new ArrayList<>();
+
     final List<String> handled = new ArrayList<>();
     UnreliableCluster cluster = new UnreliableCluster();
     FtqClient client = cluster.client(OPTIONS);
@@ -150,6 +155,7 @@ abstract class WorkerFixture {
 
         @Override
         public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
+            deathNotes.add(GroupHoldText.afterDeath(item.groupHold()));
             heard.add("dead " + item.text()
                     + deadLetters.map(label -> " in " + label).orElse(""));
         }

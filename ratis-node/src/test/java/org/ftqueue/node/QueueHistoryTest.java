@@ -42,6 +42,7 @@ class QueueHistoryTest {
                         outcomes,
                         0,
                         0,
+                        0,
                         0))
                 .map(queue -> new QueueOverview.Ranked(queue, RecentOutcomes.NONE, false))
                 .toList();

@@ -60,7 +60,8 @@ class NodeMetricsTest {
                 QueueOutcomes.NONE,
                 2,
                 0,
-                0);
+                0,
+                3);
         Others others = new Others(900, 5, 6, 7, 8, 90_000, 9, new RecentOutcomes(1, 2, 3));
         AtomicReference<Optional<QueueOverview>> shown = new AtomicReference<>(Optional.empty());
         try (NodeMetrics metrics = new NodeMetrics(data)) {
@@ -89,6 +90,7 @@ class NodeMetricsTest {
                             "ftqueue_queue_dead_items{" + name + "} 4.0",
                             "ftqueue_queue_oldest_ready_seconds{" + name + "} 1.5",
                             "ftqueue_queue_waiting_consumers{" + name + "} 2.0",
+                            "ftqueue_queue_held_groups{" + name + "} 3.0",
                             "ftqueue_queue_groups{" + name + "} 2.0",
                             "ftqueue_queue_oldest_deliverable_seconds{" + name + "} 0.5",
                             "ftqueue_queue_oldest_paused_seconds{" + name + "} 1.0",

@@ -73,6 +73,7 @@ enum Decoders {
     BATCH("BatchCodec.decodeInfo", BatchCodec::decodeInfo, Stream.of("reply-batch", "reply-batch-blocked")),
     BATCHES("BatchCodec.decodePage", BatchCodec::decodePage, Stream.of("reply-batches")),
     GROUPS("GroupCodec.decodePage", GroupCodec::decodePage, Stream.of("reply-groups", "reply-groups-paused")),
+    GROUP_HOLD("GroupCodec.decodeHold", GroupCodec::decodeHold, Stream.of("reply-group-hold")),
     GROUP_STEP("GroupCodec.decodeStep", GroupCodec::decodeStep, Stream.of("reply-group-step")),
     SCHEDULES(
             "ScheduleCodec.decodePage",

@@ -24,6 +24,7 @@ import org.ftqueue.ordering.raft.disk.LogRecord;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.LogEntryCodec;
+import org.ftqueue.wire.queue.GroupOps;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.PushOps;
@@ -50,6 +51,9 @@ class SentCommandsIT {
                     "It needs a database. The bookings and imports of the package once send it through kills.",
                     TransactionOps.SEND_ONCE,
                     TransactionOps.SENT),
+            new Excuse(
+                    "It only words a line of a log or of the shell. HeldGroupReportsTest sends it.",
+                    GroupOps.GROUP_HOLD),
             new Excuse("It sets a part of what set-limits sets, which is sent.", ManagementOps.CHANGE_LIMITS),
             new Excuse("The checks of work rely on a key that lasts for the whole history.", PushOps.FORGET_KEY),
             new Excuse(

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
@@ -111,6 +112,37 @@ class DefinitionsIT {
 
     private static void refused(String yaml, String why) throws IOException {
         refused(ftq, "apply --prune --yes", yaml, 1, why);
+    }
+
+    @Test
+    void aQueueThatSqsHasCreatedSkipsDeadLettersUntilAFileSaysOtherwise() throws IOException {
+        try (FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()))) {
+            client.submit(new SqsCommands.SqsSetQueue(
+                            Label.of("amazon.fifo"), "", true, Map.of(), Optional.empty(), Map.of(), List.of()))
+                    .join();
+        }
+        done("queue create amazon.own");
+        done("queue set amazon.own --skip-dead on");
+        String yaml = "{scope: [amazon.*], queues: {amazon.own: {}, amazon.fifo: {%s}}}";
+
+        assertThat(prune(yaml.formatted(""))).contains("queue 'amazon.fifo' keeps 'skipDead: true', since SQS");
+        assertThat(done("definitions export amazon.*")).containsOnlyOnce("skipDead: true");
+        assertThat(done("queue show amazon.fifo -o json")).contains("\"skipDead\":true");
+        prune(yaml.formatted("skipDead: false"));
+        assertThat(done("definitions export amazon.*")).doesNotContain("skipDead");
+    }
+
+    @Test
+    void freeingHeldGroupsNeedsForce() throws IOException {
+        String id = done("queue create holding").strip();
+        done("queue push holding 0 1 --group ann");
+        done("queue take holding");
+        done("queue reject holding " + id + "-0-1");
+        String yaml = "{scope: [holding], queues: {holding: {skipDead: true}}}";
+
+        refused(yaml, "the held groups of queue 'holding' skip their dead letters");
+        done("apply --yes --force", yaml);
+        assertThat(done("queue pop holding")).isEqualTo("1\n");
     }
 
     static LongStream seeds() {

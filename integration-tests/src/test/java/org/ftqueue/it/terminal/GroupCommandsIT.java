@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,6 +53,27 @@ class GroupCommandsIT {
             assertThat(done("complete-words zsh -- " + words)).contains("bob").doesNotContain("ann");
         }
         assertThat(done("complete-words zsh -- queue set held --fair o")).contains("on", "off");
+    }
+
+    @Test
+    void aHeldGroupIsShownWithTheCommandsThatEndItsWait() {
+        String id = done("queue create ledger").strip() + "-";
+        done("queue push ledger 0 1 --group ann");
+        done("queue push ledger 2 --group bob");
+        done("queue take ledger");
+        done("queue reject ledger " + id + "0-1");
+        String waits = "group 'ann' waits for its dead letter " + id + "0";
+
+        assertThat(done("queue show ledger -o json")).contains("\"heldGroups\":1", "\"cause\":\"groupHeld\"", waits);
+        assertThat(done("queue status ledger " + id + "1 -o table")).contains(waits, "run 'ftq queue retry ");
+        assertThat(done("queue status ledger " + id + "0 -o table")).contains(waits);
+        assertThat(done("queue status ledger " + id + "2 -o table")).doesNotContain("ann");
+
+        assertThat(DESK.inProcess()
+                        .run(List.of("queue", "set", "ledger", "--skip-dead", "on"))
+                        .err())
+                .contains("the held groups of queue 'ledger' (1) go on");
+        assertThat(done("queue show ledger -o json")).contains("\"skipDead\":true,\"heldGroups\":0");
     }
 
     @Test

@@ -41,7 +41,7 @@ final class QueueContract {
                                 "[0-9]+\tlisted-1\t0\n[0-9]+\tlisted-2\t0\n",
                                 "position queues[] id label size bytes leased delayed dead oldestReadyMillis waiting"
                                         + " pushesPerSecond popsPerSecond paused dropExpired maxItems maxBytes rate maxLeased"
-                                        + OUTCOMES + " maxDeliveries deadLetters skipDead")
+                                        + OUTCOMES + " maxDeliveries deadLetters skipDead heldGroups")
                         .after("queue create listed-1", "queue create listed-2"),
                 answering("queue push", "jobs one two", "", "pushed size ids position requestId")
                         .after("queue create jobs"),
@@ -85,7 +85,8 @@ final class QueueContract {
                                 "[0-9]+\tshown\t0\t0\t0\t0\t0\n",
                                 "id label size leased delayed dead oldestReadyMillis bytes pushed popped maxDeliveries"
                                         + " deadLetters waiting pushesPerSecond popsPerSecond position paused dropExpired maxItems maxBytes rate maxLeased"
-                                        + OUTCOMES + " groups waitP95Millis runP95Millis drainMillis skipDead")
+                                        + OUTCOMES
+                                        + " groups waitP95Millis runP95Millis drainMillis skipDead heldGroups")
                         .after("queue create shown"),
                 answering("queue set", "options --max-deliveries 5", "", "maxDeliveries deadLetters position requestId")
                         .after("queue create options"));

@@ -19,7 +19,6 @@ record RandomDefinitions(String prefix, SortedMap<String, String> queues, String
             "maxDeliveries none 3",
             "deadLetters failed lost",
             "dropExpired true",
-            "skipDead true",
             "maxItems 2 500",
             "maxBytes 1000 1GiB",
             "rate 5/m 100/s",
@@ -40,7 +39,7 @@ record RandomDefinitions(String prefix, SortedMap<String, String> queues, String
                         prefix + name,
                         some(SETTINGS, dice)
                                 + (dice.percent(30) ? "    fair: true\n" + some(OF_GROUPS, dice) : "")
-                                + some(List.of("visibilityTimeout 0s 5m"), dice));
+                                + some(List.of("skipDead true", "visibilityTimeout 0s 5m"), dice));
             }
         }
         StringBuilder schedules = new StringBuilder();

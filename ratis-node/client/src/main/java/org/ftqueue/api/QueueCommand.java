@@ -666,6 +666,9 @@ public sealed interface QueueCommand {
             }
         }
 
+        /** Answer: the {@link GroupHold} of this group, if it waits for a dead letter. */
+        record HoldOfGroup(QueueRef queue, Label group) implements Query {}
+
         /** Answer: the {@link QueueLimits} in force. */
         record Limits() implements Query {}
 

@@ -21,6 +21,7 @@ import org.ftqueue.api.RecentJobs.Percentiles;
  * @param groups            how many groups have items, with the items that have no group as one; 0 unless the queue is fair
  * @param unconverted       how many items from before the queue became fair have yet to join the turns
  * @param orphaned          how many of its items are dead letters of a queue that has another dead-letter queue by now, or is gone
+ * @param heldGroups        how many of its ordered groups wait for a dead letter
  */
 public record QueueDetails(
         QueueSummary summary,
@@ -34,7 +35,8 @@ public record QueueDetails(
         QueueOutcomes outcomes,
         long groups,
         long unconverted,
-        long orphaned) {
+        long orphaned,
+        long heldGroups) {
     /** A queue with the default settings. */
     public QueueDetails(
             QueueSummary summary,
@@ -54,6 +56,7 @@ public record QueueDetails(
                 traffic,
                 QueueSettings.DEFAULT,
                 QueueOutcomes.NONE,
+                0,
                 0,
                 0,
                 0);

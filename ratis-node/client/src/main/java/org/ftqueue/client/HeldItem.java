@@ -579,7 +579,10 @@ final class HeldItem {
                 saves.pushCommitted(LastPushes.Job.HELD)
                         .thenCompose(sent -> handsOver
                                 ? loop.requests().handOver(item, cluster)
-                                : loop.requests().giveBack(back, cluster)),
+                                : loop.requests().giveBack(back, cluster))
+                        .thenCompose(returned -> loop.requests()
+                                .noteHold(item, returned.deadLetters())
+                                .thenApply(noted -> returned)),
                 returned -> returned.how()
                         .ifPresentOrElse(
                                 how -> endUndone(listener -> report(listener, back, how, returned, why)),
@@ -614,7 +617,9 @@ final class HeldItem {
         loop.whenAnswered(
                 loop.client()
                         .read(new QueueCommand.Query.Status(item.queue(), item.id()))
-                        .thenApplyAsync(answer -> deadLettersOfThisDelivery(answer.outcome()), thread),
+                        .thenApplyAsync(answer -> deadLettersOfThisDelivery(answer.outcome()), thread)
+                        .thenCompose(
+                                queue -> loop.requests().noteHold(item, queue).thenApply(noted -> queue)),
                 queue -> endUndone(
                         queue.isPresent()
                                 ? listener -> listener.dead(item, why, queue)

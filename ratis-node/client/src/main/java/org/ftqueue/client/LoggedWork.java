@@ -7,6 +7,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.wire.GroupHoldText;
 import org.ftqueue.wire.OneLine;
 
 /** For a program that does not listen: what went wrong is in its log all the same. */
@@ -21,7 +22,10 @@ final class LoggedWork implements WorkListener {
     @Override
     public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
         String where = deadLetters.map(label -> " in '" + label + "'").orElse("");
-        LOG.log(Level.ERROR, name(item) + " failed and is now a dead letter" + where, why);
+        LOG.log(
+                Level.ERROR,
+                name(item) + " failed and is now a dead letter" + where + GroupHoldText.afterDeath(item.groupHold()),
+                why);
     }
 
     @Override

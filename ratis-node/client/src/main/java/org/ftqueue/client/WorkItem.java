@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.GroupHold;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
@@ -32,6 +33,8 @@ public final class WorkItem {
 
     /** The group for results that name none. */
     private volatile Optional<Label> inherited = Optional.empty();
+
+    private volatile Optional<GroupHold> hold = Optional.empty();
 
     WorkItem(TakenItem taken, Requests client) {
         this.run = new JobRun(this, client, taken.item().saved());
@@ -77,6 +80,15 @@ public final class WorkItem {
      */
     public Optional<Label> group() {
         return record.group();
+    }
+
+    /** Returns how its group waits for it, once it is {@linkplain WorkListener#dead dead}; empty if no group is known to wait. */
+    public Optional<GroupHold> groupHold() {
+        return hold;
+    }
+
+    void holds(GroupHold group) {
+        hold = Optional.of(group);
     }
 
     /** Returns the batch of which it is a member; empty if it has none, or that batch has ended. */

@@ -20,6 +20,7 @@ import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.wire.queue.GroupOps;
 
 /** Takes items and gives them back for one worker. Confined to the client's thread; its futures complete there, and never exceptionally. */
 final class WorkRequests {
@@ -138,6 +139,23 @@ final class WorkRequests {
                     ? CompletableFuture.completedFuture(returned(outcome, How.RELEASE, back.delayMillis()))
                     : giveBack(plainer, cluster);
         });
+    }
+
+    /** Asks whether its group waits for an item that is now in {@code deadLetters}, and tells the item. Asks nothing if that is empty. */
+    CompletableFuture<Void> noteHold(WorkItem item, Optional<Label> deadLetters) {
+        if (deadLetters.isEmpty() || item.group().isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return client.read(new QueueCommand.Query.HoldOfGroup(
+                        item.queue(), item.group().get()))
+                .thenAccept(answer -> {
+                    if (answer.outcome() instanceof Outcome.Applied applied) {
+                        GroupOps.GROUP_HOLD
+                                .decodeReply(applied.reply())
+                                .filter(hold -> hold.deadLetter().equals(item.id()))
+                                .ifPresent(item::holds);
+                    }
+                });
     }
 
     /** Returns what to send after this refusal; the same if nothing helps. */

@@ -13,11 +13,13 @@ import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.GroupCommand.PauseGroup;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupCommand.ResumeGroup;
+import org.ftqueue.api.GroupHold;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -75,6 +77,8 @@ class GoldenGroupsTest {
         return Map.of(
                 "query-groups",
                 new Query.ListGroups(QUEUE, 20, Optional.empty()),
+                "query-group-hold",
+                new Query.HoldOfGroup(QUEUE, ACME),
                 "query-items-of-group",
                 new Query.Items(QUEUE, ItemFilter.ALL.inGroup(ACME), Optional.empty(), 10, 0));
     }
@@ -90,6 +94,16 @@ class GoldenGroupsTest {
                 new GroupInfo.Page(List.of(held, free), true),
                 GroupCodec::page,
                 GroupCodec::decodePage);
+    }
+
+    @Test
+    void hold() {
+        Label jobs = Label.of("jobs");
+        Golden.assertGolden(
+                "reply-group-hold",
+                Optional.of(new GroupHold(jobs, ACME, ItemId.parse("1-7"), jobs)),
+                GroupCodec::hold,
+                GroupCodec::decodeHold);
     }
 
     @Test

@@ -337,6 +337,7 @@ class GoldenQueueTest {
                 QueueOutcomes.NONE,
                 0,
                 0,
+                0,
                 0);
         assertGolden("reply-description", details, QueueReplies::description, QueueReplies::decodeDescription);
         assertGolden(
@@ -455,6 +456,7 @@ class GoldenQueueTest {
                 new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty()),
                 new QueueSettings(false, false, 0, 0, Rate.parse("100/m"), 20),
                 QueueOutcomes.NONE,
+                0,
                 0,
                 0,
                 0);

@@ -12,6 +12,7 @@ import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.Worker;
+import org.ftqueue.wire.GroupHoldText;
 import org.ftqueue.wire.OneLine;
 
 /**
@@ -34,7 +35,11 @@ record WorkerLog(String worker, JobScopes scopes, Runnable countReturn, Consumer
     @Override
     public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
         String where = deadLetters.map(label -> " in '" + label + "'").orElse("");
-        scopes.logLast(item, () -> LOG.error(about(item) + " is now a dead letter" + where, why));
+        scopes.logLast(
+                item,
+                () -> LOG.error(
+                        about(item) + " is now a dead letter" + where + GroupHoldText.afterDeath(item.groupHold()),
+                        why));
     }
 
     @Override

@@ -66,6 +66,9 @@ public final class QueueJson {
         if (details.settings().fairness().fair()) {
             json.writeNumberField("groups", details.groups());
         }
+        if (details.heldGroups() > 0) {
+            json.writeNumberField("heldGroups", details.heldGroups());
+        }
         json.writeBooleanField("forDeadLetters", forDeadLetters);
         outcomes(json, details.outcomes());
         RecentJobsJson.times(json, details);

@@ -65,6 +65,7 @@ const show = queue => {
   describe($('figures'), [
     ...[...queue.options ?? [], ...queue.settings ?? []].map(setting => settingFigure(setting, queue)),
     queue.fair && ['Groups', whole(queue.groups)],
+    queue.heldGroups > 0 && ['Held groups', whole(queue.heldGroups)],
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
   describe($('outcomes'), entries(OUTCOMES, queue));

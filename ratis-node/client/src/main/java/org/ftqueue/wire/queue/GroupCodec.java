@@ -3,6 +3,7 @@ package org.ftqueue.wire.queue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.api.GroupHold;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.GroupStep;
@@ -88,6 +89,29 @@ public final class GroupCodec {
         overrides.rate().ifPresent(rate -> parts.add(RATE.title() + " " + rate));
         overrides.priority().ifPresent(priority -> parts.add(PRIORITY.title() + " " + priority));
         return String.join("; ", parts);
+    }
+
+    /** Returns the reply of {@link GroupOps#GROUP_HOLD}. */
+    public static byte[] hold(Optional<GroupHold> hold) {
+        WireWriter out = new WireWriter(64).flag(hold.isPresent());
+        hold.ifPresent(held -> ItemCodec.id(
+                        out.bytes8(held.queue().utf8()).bytes8(held.group().utf8()), held.deadLetter())
+                .bytes8(held.listedIn().utf8()));
+        return out.toByteArray();
+    }
+
+    /** Reads what {@link #hold} returned. */
+    public static Optional<GroupHold> decodeHold(byte[] reply) {
+        return new WireReader(reply)
+                .whole(
+                        "hold",
+                        in -> in.flag("held")
+                                ? Optional.of(new GroupHold(
+                                        QueueFields.label(in),
+                                        QueueFields.label(in),
+                                        ItemCodec.id(in),
+                                        QueueFields.label(in)))
+                                : Optional.<GroupHold>empty());
     }
 
     /** Returns the reply of {@link GroupOps#LIST_GROUPS}. */

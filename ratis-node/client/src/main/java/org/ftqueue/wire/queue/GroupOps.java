@@ -1,17 +1,20 @@
 package org.ftqueue.wire.queue;
 
 import static org.ftqueue.api.Level.FIFTH;
+import static org.ftqueue.api.Level.NINTH;
 import static org.ftqueue.api.Level.SIXTH;
 import static org.ftqueue.wire.QueueFields.label;
 import static org.ftqueue.wire.QueueFields.optionalLabel;
 import static org.ftqueue.wire.QueueFields.ref;
 
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.GroupCommand.PauseGroup;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupCommand.ResumeGroup;
+import org.ftqueue.api.GroupHold;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Label;
@@ -21,7 +24,7 @@ import org.ftqueue.api.QueueCommand.UnsetGroup;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.wire.WireWriter;
 
-/** The operations on the groups of a fair queue. Thread-safe. */
+/** The operations on the groups of a queue. All but the last are for fair queues. Thread-safe. */
 public final class GroupOps {
     static final Rows ROWS = new Rows();
 
@@ -89,6 +92,13 @@ public final class GroupOps {
             (out, list) -> optionalLabel(ref(out, list.queue()).u16(list.count()), list.only()),
             in -> new Query.ListGroups(ref(in), in.u16("count"), optionalLabel(in)),
             GroupCodec::decodePage);
+
+    public static final Op<Query.HoldOfGroup, Optional<GroupHold>> GROUP_HOLD = ROWS.query(
+            new Op.Id(0x62, "group-hold", NINTH),
+            Query.HoldOfGroup.class,
+            (out, hold) -> ref(out, hold.queue()).bytes8(hold.group().utf8()),
+            in -> new Query.HoldOfGroup(ref(in), label(in)),
+            GroupCodec::decodeHold);
 
     private GroupOps() {}
 

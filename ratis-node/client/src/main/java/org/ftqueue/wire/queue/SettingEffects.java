@@ -49,6 +49,10 @@ public record SettingEffects(QueueDetails before, Configure change) {
                     + "' are retried without their tenant, unless their queue is fair too: ftq "
                     + ShellWord.line(List.of("queue", "set", former.get().toString(), "--fair", "on")));
         }
+        if (freesHeldGroups()) {
+            warnings.add("the held groups of queue '" + label() + "' (" + before.heldGroups()
+                    + ") go on without their dead letters; a later retry joins the end of its group");
+        }
         QueueSettings after = after();
         if (dropsResults()) {
             long millis = after.keepDoneMillis();
@@ -81,6 +85,11 @@ public record SettingEffects(QueueDetails before, Configure change) {
     /** Returns whether the queue becomes fair, so that items of one group can run at the same time. */
     public boolean endsStrictOrder() {
         return !before.settings().fairness().fair() && after().fairness().fair();
+    }
+
+    /** Returns whether groups that wait for dead letters go on without them. */
+    public boolean freesHeldGroups() {
+        return before.heldGroups() > 0 && (after().skipDead() || endsStrictOrder());
     }
 
     /** Returns whether the queue stops being fair, which removes the overrides and pauses of its groups. */

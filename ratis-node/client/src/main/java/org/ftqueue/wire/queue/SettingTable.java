@@ -170,8 +170,11 @@ public final class SettingTable {
     /** The tag of the number of unconverted items in a description. */
     private static final int UNCONVERTED = 44;
 
-    /** The tag of the number of orphaned dead letters, which is the last of a description. */
+    /** The tag of the number of orphaned dead letters in a description. */
     private static final int ORPHANED = 45;
+
+    /** The tag of the number of held groups, which is the last of a description. */
+    private static final int HELD_GROUPS = 47;
 
     private SettingTable() {}
 
@@ -310,13 +313,14 @@ public final class SettingTable {
         Tags.putNonZero(out, UNCONVERTED, queue.unconverted());
         Tags.putNonZero(out, ORPHANED, queue.orphaned());
         queue.traffic().diagnosis().ifPresent(diagnosis -> DiagnosisCodec.write(out, diagnosis));
+        Tags.putNonZero(out, HELD_GROUPS, queue.heldGroups());
         return Tags.end(out);
     }
 
     /** Returns the queue with the settings and outcomes that follow it. */
     static QueueDetails readDescribed(WireReader in, QueueDetails queue) {
         QueueSettings flags = new QueueSettings(in.flag("paused"), in.flag("drop expired"), 0, 0, Rate.NONE, 0);
-        Tags tags = Tags.ofReply(in, DiagnosisCodec.TAG, DROP_EXPIRED.tag());
+        Tags tags = Tags.ofReply(in, HELD_GROUPS, DROP_EXPIRED.tag());
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),
@@ -331,7 +335,8 @@ public final class SettingTable {
                         .orElse(QueueOutcomes.NONE),
                 tags.nonZero(GROUPS, "groups"),
                 tags.nonZero(UNCONVERTED, "unconverted"),
-                tags.nonZero(ORPHANED, "orphaned"));
+                tags.nonZero(ORPHANED, "orphaned"),
+                tags.nonZero(HELD_GROUPS, "held groups"));
     }
 
     private static QueueOutcomes outcomes(WireReader in, long cancelled) {

@@ -21,6 +21,8 @@ public enum Cause {
     GROUP_BLOCKED("groupBlocked", false),
     /** A batch whose follow-up goes to this queue is blocked. */
     BATCH_BLOCKED("batchBlocked", false),
+    /** A group waits for its dead letter. */
+    GROUP_HELD("groupHeld", false),
     NO_WORKER("noWorker", false),
     FAILING("failing", false),
     PUSH_REFUSED("pushRefused", false),

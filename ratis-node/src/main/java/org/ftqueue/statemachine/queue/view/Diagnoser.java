@@ -76,6 +76,17 @@ final class Diagnoser {
 
     /** Returns the verdict, in which {@link Cause#WORKING} includes {@link Cause#BEHIND}. */
     Verdict verdict() {
+        Verdict other = withoutHolds();
+        // A hold can last for days, so it hides no standstill of the other groups. That text names the hold too.
+        return other.isStuck() && other.cause() != Cause.GROUP_BLOCKED
+                ? other
+                : Holds.oldest(queue)
+                        .map(hold ->
+                                new Verdict(Cause.GROUP_HELD, facts.listing().readyMillis(hold.sinceNanos())))
+                        .orElse(other);
+    }
+
+    private Verdict withoutHolds() {
         if (facts.next() == Next.PAUSED) {
             return standing(Cause.PAUSED);
         } else if (facts.next() == Next.STALLED || BlockedGroups.stalled(queue).hasNext()) {

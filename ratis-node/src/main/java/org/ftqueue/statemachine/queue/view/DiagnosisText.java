@@ -6,18 +6,21 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.ftqueue.api.GroupHold;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.RecentJobs.Attempts;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.queue.delivery.Next;
 import org.ftqueue.statemachine.queue.items.FairGroup;
+import org.ftqueue.statemachine.queue.items.Hold;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.view.Diagnoser.Verdict;
 import org.ftqueue.wire.BatchRemedy;
+import org.ftqueue.wire.GroupHoldText;
 import org.ftqueue.wire.SqsConsumers;
 import org.ftqueue.wire.SuggestedCommand;
 
@@ -34,9 +37,10 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
     record Sentence(String finding, String remedy) {}
 
     Sentence of(Verdict verdict) {
-        Sentence sentence = sentence(verdict);
+        Sentence sentence = verdict.cause() == Cause.GROUP_HELD ? sentence(verdict) : andHolds(sentence(verdict));
         // The other jobs of the queue may finish beside these.
         boolean partial = verdict.cause() == Cause.GROUP_PAUSED
+                || verdict.cause() == Cause.GROUP_HELD
                 || verdict.cause() == Cause.PUSH_REFUSED
                 || verdict.cause() == Cause.BATCH_BLOCKED
                 || (verdict.cause() == Cause.LONG_RUN && verdict.stillMillis() > times.finishedMillis());
@@ -66,7 +70,7 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
             case RUNNING ->
                 new Sentence(
                         leased(), verdict.isStuck() ? askHolder() + "; if such runs are normal, report progress" : "");
-            case LONG_RUN -> longRun();
+            case LONG_RUN -> longRun(verdict);
             case PAUSED -> new Sentence("the queue is paused", "run " + command("queue resume"));
             case GROUP_PAUSED -> pausedGroup(facts.pausedGroup().orElseThrow(), verdict);
             case GROUP_BLOCKED ->
@@ -74,6 +78,7 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
                         "each ready job waits behind a delayed job of its group" + blockedGroup() + lastFailure(),
                         "wait, or retry or delete that job; " + command("queue items --state delayed") + " lists it");
             case BATCH_BLOCKED -> blockedBatch(verdict);
+            case GROUP_HELD -> heldGroups().orElseThrow();
             case NO_WORKER -> noWorker();
             case FAILING ->
                 new Sentence(
@@ -108,10 +113,13 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
                 + (heldBack > 0 ? "; waiting for an earlier job of the same group: " + heldBack : "");
     }
 
-    private Sentence longRun() {
+    private Sentence longRun(Verdict verdict) {
         return new Sentence(
-                facts.silentRun(times).map(this::silent).orElseGet(this::leased) + ", and earlier runs took at most "
-                        + span(times.usualMillis()),
+                facts.silentRun(times)
+                                .filter(run -> run.millis() >= verdict.stillMillis())
+                                .map(this::silent)
+                                .orElseGet(this::leased)
+                        + ", and earlier runs took at most " + span(times.usualMillis()),
                 askHolder() + "; if such runs are normal, report progress");
     }
 
@@ -167,6 +175,33 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
                         "group '" + name + "'" + waiting,
                         "run " + SuggestedCommand.of("group resume", queue().label(), name))
                 : new Sentence("a group" + waiting, command("group list") + " names it");
+    }
+
+    private Sentence andHolds(Sentence other) {
+        return heldGroups()
+                .map(held -> new Sentence(
+                        other.finding() + "; also, " + held.finding(),
+                        other.remedy() + "; for the held group, " + held.remedy()))
+                .orElse(other);
+    }
+
+    private Optional<Sentence> heldGroups() {
+        return Holds.oldest(queue()).map(this::heldGroups);
+    }
+
+    private Sentence heldGroups(Hold hold) {
+        QueueListing listing = facts.listing();
+        int count = queue().heldGroups().size();
+        if (!withNames) {
+            return new Sentence(
+                    count == 1 ? "a group waits for its dead letter" : count + " groups wait for their dead letters",
+                    "retry or delete dead letters; " + command("queue show") + " has the commands");
+        }
+        GroupHold shown = Holds.shown(queue(), hold, listing.queues().get(hold.deadQueueId()), listing.caller());
+        return new Sentence(
+                GroupHoldText.finding(shown) + ", which failed " + span(listing.readyMillis(hold.sinceNanos())) + " ago"
+                        + (count == 1 ? "" : "; " + count + " groups are held in all"),
+                GroupHoldText.remedy(shown) + (count == 1 ? "" : "; " + command("queue retry --all") + " retries all"));
     }
 
     private String blockedGroup() {

@@ -95,6 +95,8 @@ public final class Queries {
                         GroupOps.LIST_GROUPS,
                         (access, list) -> access.needs(Right.READ, list.queue()),
                         (call, list) -> listGroups(list)),
+                new Handler<>(
+                        GroupOps.GROUP_HOLD, (access, hold) -> access.needsTakeOrRead(hold.queue()), this::holdOfGroup),
                 new Handler<>(ManagementOps.LIST, (access, list) -> null, this::list),
                 new Handler<>(ManagementOps.LIST_DETAILS, (access, list) -> null, this::listDetails),
                 new Handler<>(ScheduleOps.LIST_SCHEDULES, (access, list) -> null, this::listSchedules),
@@ -199,6 +201,16 @@ public final class Queries {
             return BatchCodec.page(
                     new BatchInfo.Page(visible.stream().limit(most).toList(), visible.size() > most));
         });
+    }
+
+    private Result holdOfGroup(Handler.Call call, Query.HoldOfGroup query) {
+        QueueView queue = queues.read(query.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(query.queue());
+        }
+        return new Result.Bytes(GroupCodec.hold(
+                Optional.ofNullable(queue.heldGroups().of(query.group()))
+                        .map(hold -> Holds.shown(queue, hold, queues.read(hold.deadQueueId()), call.caller()))));
     }
 
     private Result listGroups(Query.ListGroups list) {

@@ -22,12 +22,15 @@ record QueueFacts(QueueListing listing, QueueView queue, Next next, ItemSample s
         this(listing, queue, ReadyItems.next(queue, listing.stampNanos()), new ItemSample(queue, listing));
     }
 
-    /** Returns whether a job should be finishing: it runs, has failed, or is ready and not held back on purpose by a rate or its group's pause. */
+    /** Returns whether a job should be finishing: it runs, has failed, or is ready and not held back on purpose by a rate, its group's pause or a dead letter. */
     boolean hasWork() {
         if (isStorage()) {
             return false;
         }
-        boolean intended = next == Next.RATE || next == Next.GROUP_RATE || next == Next.GROUP_PAUSED;
+        boolean intended = next == Next.RATE
+                || next == Next.GROUP_RATE
+                || next == Next.GROUP_PAUSED
+                || (next == Next.HELD_BACK && queue.heldGroups().size() > 0);
         return queue.leasedCount() > 0 || sample.retries() || (queue.readyCount() > 0 && !intended);
     }
 

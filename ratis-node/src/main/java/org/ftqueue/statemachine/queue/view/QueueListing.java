@@ -137,7 +137,8 @@ public record QueueListing(
                 queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))),
                 queue.turns() == null ? 0 : queue.turns().groupsWithItems(),
                 FairSteps.unconvertedItems(queue),
-                orphaned(queue));
+                orphaned(queue),
+                queue.heldGroups().size());
     }
 
     /** Dead letters in this queue that count in the {@link #dead} of no queue. Passes over their origins, and over no items. */

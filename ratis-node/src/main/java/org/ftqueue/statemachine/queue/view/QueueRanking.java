@@ -42,7 +42,9 @@ public final class QueueRanking {
             earlier.map(counts -> counts.until(queue))
                     .filter(found -> !found.equals(RecentOutcomes.NONE))
                     .ifPresent(found -> recent.put(queue.id(), found));
-            if (queue.itemCount() > 0 || listing.batches().blockedCount(queue.label()) > 0) {
+            if (queue.itemCount() > 0
+                    || queue.heldGroups().size() > 0
+                    || listing.batches().blockedCount(queue.label()) > 0) {
                 Optional.of(listing.verdict(queue))
                         .filter(Verdict::isStuck)
                         .ifPresent(found -> stuck.put(queue.id(), found));

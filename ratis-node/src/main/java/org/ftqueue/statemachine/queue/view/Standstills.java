@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.view;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -88,7 +89,7 @@ public final class Standstills {
                     new Unchanged(queue.popped() + queue.unacknowledged(), nowNanos),
                     new Unchanged(sample.reports(), nowNanos),
                     new Unchanged(sample.refusedNumber(), nowNanos),
-                    jobs.isEmpty() ? Map.of() : jobs);
+                    jobs.isEmpty() ? Collections.emptyMap() : jobs);
             return earlier == null
                     ? now
                     : new Clocks(

@@ -143,6 +143,9 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         if (effects.dropsResults()) {
             plan.losses().add("a shorter keepDone drops results of " + queue);
         }
+        if (effects.freesHeldGroups()) {
+            plan.losses().add("the held groups of " + queue + " skip their dead letters, and so run out of order");
+        }
         if (effects.endsStrictOrder() && used) {
             plan.losses()
                     .add("strict order ends in " + queue

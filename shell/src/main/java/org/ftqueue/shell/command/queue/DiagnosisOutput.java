@@ -39,8 +39,8 @@ final class DiagnosisOutput {
         if (diagnosis.healthy()) {
             return item.state() == ItemState.READY && !groupHolds;
         }
-        // The paused group may be another one, and a blocked batch holds back no job that is in the queue.
-        return !diagnosis.cause().equals("groupPaused") && !diagnosis.cause().equals("batchBlocked");
+        // The paused or held group may be another one, and a blocked batch holds back no job that is in the queue.
+        return !List.of("groupPaused", "groupHeld", "batchBlocked").contains(diagnosis.cause());
     }
 
     /** Asks for the diagnosis of the queue in which a job has yet to finish; empty if it has ended, or there is no answer. Blocks. */

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ftqueue.api.GroupHold;
 import org.ftqueue.api.GroupInfo;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemState;
@@ -11,21 +12,42 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.wire.GroupHoldText;
 import org.ftqueue.wire.SuggestedCommand;
 import org.ftqueue.wire.queue.GroupOps;
 import org.ftqueue.wire.queue.ItemOps;
 
-/** Finds how its group holds back one ready job. The diagnosis of the queue can miss that, since the other groups may be working. */
+/** Finds how its group holds back one ready job, or whether a dead letter holds its group. The diagnosis of the queue can miss that, since the other groups may be working. */
 record GroupWait(QueuedItem item, Label group, Operations operations) {
 
     /** Returns one sentence; empty if the group does not hold the job back, or the cluster does not tell. Blocks. */
     static Optional<String> of(QueuedItem item, Operations operations) {
-        return item.group()
-                .filter(any -> item.state() == ItemState.READY)
-                .flatMap(group -> new GroupWait(item, group, operations).sentence());
+        return item.group().flatMap(group -> new GroupWait(item, group, operations).sentence());
     }
 
     private Optional<String> sentence() {
+        if (item.state() == ItemState.DEAD) {
+            return item.failure()
+                    .flatMap(failure -> holdIn(failure.queue()))
+                    .filter(hold -> hold.deadLetter().equals(item.id()))
+                    .map(GroupWait::text);
+        } else if (item.state() != ItemState.READY && item.state() != ItemState.DELAYED) {
+            return Optional.empty();
+        }
+        return holdIn(item.queue())
+                .map(GroupWait::text)
+                .or(() -> item.state() == ItemState.READY ? withoutHold() : Optional.empty());
+    }
+
+    private Optional<GroupHold> holdIn(Label queue) {
+        return read(new Query.HoldOfGroup(QueueRef.of(queue), group)).flatMap(GroupOps.GROUP_HOLD::decodeReply);
+    }
+
+    private static String text(GroupHold hold) {
+        return GroupHoldText.finding(hold) + "; " + GroupHoldText.remedy(hold);
+    }
+
+    private Optional<String> withoutHold() {
         Optional<GroupInfo.Page> fair = read(new Query.ListGroups(QueueRef.of(item.queue()), 1, Optional.of(group)))
                 .map(GroupOps.LIST_GROUPS::decodeReply);
         return fair.isPresent()

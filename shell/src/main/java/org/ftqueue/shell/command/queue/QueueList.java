@@ -91,6 +91,8 @@ final class QueueList extends ShellCommand {
         columns.add(Column.onlyData(SettingTable.DEAD_LETTERS.name()));
         columns.addAll(SettingsColumns.appendedColumns(
                 queues.stream().map(QueueDetails::settings).toList()));
+        columns.add(SettingsColumns.column("heldGroups", queues.stream().anyMatch(queue -> queue.heldGroups() > 0))
+                .titled("held groups"));
         return columns;
     }
 
@@ -106,6 +108,7 @@ final class QueueList extends ShellCommand {
         cells.add(Cell.Limit.onDeliveries(queue.options().maxDeliveries()));
         cells.add(Cell.of(queue.options().deadLettersOf(queue.summary().label())));
         cells.addAll(SettingsColumns.appendedCells(queue.settings()));
+        cells.add(Cell.of(queue.heldGroups()));
         return cells;
     }
 

@@ -28,6 +28,7 @@ import picocli.CommandLine.Mixin;
             "leader. Push and pop rates are averages over the last 10 to 20 seconds.",
             "A table shows a pause, limits and the visibility timeout for SQS only if they were set.",
             "'groups' counts the groups of a fair queue that have items; 'ftq group list' shows the largest.",
+            "'held groups' counts the ordered groups that wait for a dead letter.",
             "After '--fair on', 'unconverted' counts the earlier items that have yet to join their groups.",
             "The outcomes count acknowledged items, failed attempts, and items that were dead-lettered or",
             "dropped. 'done' items are kept now ('queue set --keep-done'); 'doneEvicted' ones were deleted",
@@ -91,12 +92,14 @@ final class QueueShow extends ShellCommand implements DashedWords {
             fields.addAll(JobTimes.fields(details));
             fields.add(Field.onlyData("unconverted", details.unconverted()));
             fields.addAll(SettingsColumns.appendedFields(details.settings()));
+            fields.add(heldGroups(details));
             fields.add(new Field(
                     Column.onlyJson("diagnosis"),
                     DiagnosisOutput.cell(details.traffic().diagnosis())));
             return shell.print(Result.one(fields));
         }
         fields.addAll(SettingsColumns.appendedFields(details.settings()));
+        fields.add(heldGroups(details));
         // One line has no space for all.
         List<Result> further = new ArrayList<>(JobTimes.tables(details));
         if (!details.outcomes().equals(QueueOutcomes.NONE)) {
@@ -119,5 +122,11 @@ final class QueueShow extends ShellCommand implements DashedWords {
             shell.output().tell(DiagnosisOutput.line(diagnosis, shell.output()));
         });
         return code;
+    }
+
+    private static Field heldGroups(QueueDetails details) {
+        return new Field(
+                SettingsColumns.column("heldGroups", details.heldGroups() > 0).titled("held groups"),
+                Cell.of(details.heldGroups()));
     }
 }

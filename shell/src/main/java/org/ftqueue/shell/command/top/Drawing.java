@@ -306,6 +306,12 @@ final class Drawing {
         if (view.paused()) {
             parts.add(0, "PAUSED");
         }
+        if (overview.rows().stream()
+                .flatMap(queue -> queue.diagnosis().stream())
+                .anyMatch(found -> found.cause().equals("groupHeld"))) {
+            parts.add("groupHeld: ftq queue retry LABEL ID");
+            parts.add("'ftq queue show LABEL' names the ID");
+        }
         return Line.of(Lines.joined(parts, columns));
     }
 }

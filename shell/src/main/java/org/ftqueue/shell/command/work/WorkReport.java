@@ -21,6 +21,7 @@ import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.StatusLine;
 import org.ftqueue.text.Durations;
+import org.ftqueue.wire.GroupHoldText;
 
 /**
  * What is told while programs run. People see what they print, what failed, and on a terminal a line that says how it goes; a
@@ -172,7 +173,8 @@ final class WorkReport implements WorkListener, AutoCloseable {
     public synchronized void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
         dead++;
         String where = deadLetters.map(label -> " in '" + label + "'").orElse("");
-        remark(name(item) + " failed: " + reason(why) + "; item " + item.id() + " is now a dead letter" + where);
+        remark(name(item) + " failed: " + reason(why) + "; item " + item.id() + " is now a dead letter" + where
+                + GroupHoldText.afterDeath(item.groupHold()));
         row(item, new End("dead", Optional.of(why), Optional.empty(), true, deadLetters));
     }
 

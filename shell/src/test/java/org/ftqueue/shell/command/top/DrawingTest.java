@@ -113,6 +113,19 @@ class DrawingTest {
         assertThat(OVERVIEW.rows()).allMatch(other -> Sort.BUSY.order().compare(stuck, other) < 0);
     }
 
+    @Test
+    void aHeldGroupComesWithItsCommand() {
+        Diagnosis found = new Diagnosis("groupHeld", false, 0, "", "");
+        OptionalDouble none = OptionalDouble.of(0);
+        var held = new ListedQueues.Held(0, 0, 1, 0, 0, QueueOutcomes.NONE, Map.of(), Optional.of(found));
+        List<QueueRow> rows = List.of(new QueueRow(1, "events", 1, 1, none, none, none, held));
+        OptionalLong unknown = OptionalLong.empty();
+        Overview overview = Overview.of(Optional.empty(), Looks.at(1, "n1", 5, 5, 5), unknown, rows, unknown);
+
+        assertThat(new Drawing(overview, BUSY, 80, 24).lines().get(23).text())
+                .contains("groupHeld: ftq queue retry LABEL ID");
+    }
+
     private static String firstQueue(View view) {
         return new Drawing(OVERVIEW, view, 80, 24).lines().get(9).text();
     }
