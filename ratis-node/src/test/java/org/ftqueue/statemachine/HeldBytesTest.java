@@ -272,7 +272,8 @@ class HeldBytesTest {
                 test.apply(new Take(List.of(JOBS), MANY, HOUR));
                 times(MANY, i -> test.apply(new QueueCommand.Reject(new Lease(1, i, 1))));
             });
-            all.put("held groups named by " + length, held);
+            // Until it goes to disk, a dead letter shares the name with its group.
+            all.put("held groups named by " + length, held.andThen(test -> test.spillAll(1_000)));
             all.put(
                     "dead letters that are back in groups named by " + length,
                     held.andThen(test -> test.apply(new QueueCommand.Move(QueueRef.of(2), JOBS, MANY))));
