@@ -205,7 +205,6 @@ class BadInputTest {
             2 | --paused is for a restore | local start --paused
             2 | --no-paused is for a restore | local start --no-paused
             2 | contradict each other | recover . --paused --no-paused
-            2 | --from needs --dir | local start --from ../ratis-node/src/test/resources/backup-with-chunks.ftqb
             2 | --all takes neither a queue | queue resume jobs --all
             2 | --except needs --all | queue resume --except jobs
             7 | /no to write to | backup create no/x.ftqb --connect h:1

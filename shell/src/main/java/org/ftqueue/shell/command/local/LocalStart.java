@@ -68,7 +68,7 @@ final class LocalStart extends ShellCommand {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "Restore this backup into a new cluster in --dir, which starts paused and does not become the"
+            description = "Restore this backup into a new, paused cluster; with --dir it does not become the"
                     + " current one. If it has access control, this implies --tls.")
     private Path backup;
 
@@ -123,7 +123,8 @@ final class LocalStart extends ShellCommand {
                         .remark(node.id() + " is still catching up, so its counts of queues and items are incomplete"));
         ReportedTransport.remark(view, shell);
         StandingFaults.remark(cluster, shell);
-        if (backup == null) {
+        // The default directory holds the usual cluster, wherever its state came from.
+        if (backup == null || path.equals(shell.environment().state().defaultCluster())) {
             new ClusterSwitch(shell).started(cluster.root());
         } else {
             new ClusterSwitch(shell).restored(cluster.root());
@@ -174,12 +175,6 @@ final class LocalStart extends ShellCommand {
         // Before anything is made for it.
         Failure.refuseDirectory(backup);
         try (OpenBackup state = OpenBackup.of(backup)) {
-            if (shell.options().directory().isEmpty()
-                    && path.equals(shell.environment().state().defaultCluster())) {
-                throw Failure.usage(
-                        "--from needs --dir or --temporary, since a later 'ftq local start' would take a copy in"
-                                + " the default directory for your usual cluster");
-            }
             List<String> notes = new ArrayList<>(RestoreNotes.of(state.state(), Instant.now()));
             List<String> steps = RestoreNotes.steps(state.state(), pause.pauses());
             if (state.state().isAccessControlled()) {
