@@ -49,7 +49,7 @@ class LevelWaitTest(WithEndlessQueue):
             ended = self.start(count=1, until_empty=True)
             self.await_polls()
             self.assertEqual((self.fake.commands(), self.reads(), ended.done()), ([], [b"\x45"], False))
-            self.fake.level = 8
+            self.fake.level = 9
             ended.result(LIMIT)
         self.assertEqual((logged.output, len(self.executed(ACK))), ([TOO_LOW], 1))
 
@@ -59,7 +59,7 @@ class LevelWaitTest(WithEndlessQueue):
             ended = self.start(count=1)
             self.await_polls()
             with self.fake.lock:
-                self.fake.level, self.fake.applied_index = 8, 1
+                self.fake.level, self.fake.applied_index = 9, 1
             ended.result(LIMIT)
 
     def test_a_node_without_a_leader_gets_reads_whose_refusal_leads_to_another_node(self):
@@ -91,7 +91,7 @@ class LevelWaitTest(WithEndlessQueue):
             self.fake.nodes[0].disconnect()
             self.client.size("q")
 
-        self.fake.level = 8
+        self.fake.level = 9
         with self.assertLogs("ftqueue") as logged:
             self.start(restore)
             eventually(lambda: TOO_LOW in logged.output)
@@ -104,7 +104,7 @@ class LevelWaitTest(WithEndlessQueue):
             ended = self.threads.submit(queues.prepare, [], self.stop, prepared)
             self.await_polls()
             prepared.assert_not_called()
-            self.fake.level = 8
+            self.fake.level = 9
             self.assertTrue(ended.result(LIMIT))
         self.assertEqual((logged.output, prepared.call_count), ([TOO_LOW], 1))
 

@@ -46,8 +46,7 @@ public record Symptom(String claim, String reason) {
             case REPEATS_IDS -> new Symptom("No id was given twice", "^id (given twice|changed)");
             case FIRES_TWICE -> new Symptom(Recorded.INCIDENTS_CLAIM, "^a schedule fired twice");
             case LEASES_TWO_OF_A_GROUP -> new Symptom("No two items of a group", "^two of group");
-            case SKIPS_DEAD_LETTERS -> new Symptom("Each group came", "still found the dead letter");
-            case RETRIES_OUT_OF_ORDER -> new Symptom("Each group came", "out of order");
+            case SKIPS_DEAD_LETTERS, RETRIES_OUT_OF_ORDER -> new Symptom("Each group came", "out of order");
             case RESTARTS_RATES -> new Symptom("No queue delivered more", ONLY_RULE);
             case FORGETS_FAILED_MEMBERS -> new Symptom("Each batch", "failed=[1-9].*failed=0");
             case MISSES_UNIQUE_KEYS -> new Symptom("Each unique key", "^a second job waits");
