@@ -5,6 +5,7 @@ import logging
 import math
 import time
 from collections.abc import Callable, Coroutine
+from contextlib import suppress
 from functools import partial
 from typing import Any, Protocol
 
@@ -17,6 +18,8 @@ from ._worker._excuses import uncounted_deliveries
 from ._worker._held_takes import HoldingWait, TakeSession
 from ._worker._insisting import insist, is_cancelled, is_lost
 from ._worker._level import LevelWait
+from ._worker._lone_runs import LoneRuns
+from ._worker._process_turns import OF_THIS_PROCESS, ProcessTurns
 from ._worker._rules import Phase
 from ._worker._run import Run, run_of
 from ._worker._saves import Saves
@@ -69,7 +72,7 @@ class Handlers(Protocol):
 class Worker:
     """Takes only as many items as handlers are free, since waiting uses up a lease. Confined to the engine's thread."""
 
-    def __init__(self, engine: Engine, options: WorkOptions, handlers: Handlers) -> None:
+    def __init__(self, engine: Engine, options: WorkOptions, handlers: Handlers, process: ProcessTurns = OF_THIS_PROCESS) -> None:
         self._engine, self._options, self._handlers, self._now = engine, options, handlers, _clock.now
         self._runs: dict[Run, None] = {}
         #: Items that only need an acknowledgement, until the end of this turn of the loop.
@@ -100,6 +103,7 @@ class Worker:
         self._waiting = WaitingResults(options.queues, options.parallel)
         self._settlement = Settlement(engine, options, self)
         self._saves = Saves(engine, self, self._settlement.store)
+        self._lone_runs = LoneRuns(self, engine.post, None if options.in_processes else process)
         self._changed = asyncio.Event()
         self._stopped_at = self._grace_ends_at = self._hurried_at = math.inf
         self._stop_flag = options.stop
@@ -115,6 +119,7 @@ class Worker:
             self._stopped_at = self._now()
             for run in self._runs:
                 self._settlement.retry_now(run, restart=True)
+        self._lone_runs.decide()
         self._level.cancel()
         self._wait.cancel()
         self._changed.set()
@@ -133,7 +138,7 @@ class Worker:
 
     async def run(self) -> None:
         """Works until it is stopped, or raises why it cannot go on."""
-        with _presence.working(self._options.application.by_command):
+        with _presence.working(self._options.application.by_command), self._lone_runs:
             await self._work()
 
     async def _work(self) -> None:
@@ -211,6 +216,7 @@ class Worker:
         if now > self._hurried_at + GRACE_SECONDS:
             for run in self._runs:
                 self._ended(run, TakenBackError("its handler did not finish"))
+        self._lone_runs.watch(now)
         elapsed, self._watched_at = now - self._watched_at, now
         blocker = self._handlers.blocker(paused=elapsed > 3 * _TICK_SECONDS) if self._runs else None
         if blocker is None or blocker is not self._blocker:
@@ -231,8 +237,7 @@ class Worker:
             if now >= run.extend_at and not run.lost and not given_up:
                 run.extend_at = now + self._options.lease / 3
                 extend = commands.extend(run.item, self._options.lease)
-                extension = self._engine.execute(extend, lease_from=run.lease_from)
-                extension.add_done_callback(partial(self._extended, run))
+                self._engine.heartbeats.send(extend, run.lease_from, partial(self._extended, run))
         if self._stuck and (self._stopped or not self._left or len(self._stuck) == self._options.parallel):
             self._give_up_stuck_handlers()
 
@@ -254,6 +259,7 @@ class Worker:
             self._interrupt(run)
         elif late > (GRACE_SECONDS if self._stopped else _STUCK_SECONDS) and run not in self._stuck:
             self._stuck[run] = None
+            self._lone_runs.end_turn(run)
             log.error("the handler of item %s is stuck: it still runs %.0f s after its timeout", str(run), late)
             self._note_change()
 
@@ -264,8 +270,7 @@ class Worker:
             self._fail(WorkerFaultError(f"the handler of item {run} ignores its timeout; {remedy}"))
             self._ended(run, DescribedError("its handler did not finish"))
 
-    def _extended(self, run: Run, extension: "asyncio.Future[None]") -> None:
-        error = extension.exception()
+    def _extended(self, run: Run, error: BaseException | None) -> None:
         if error and is_lost(error):
             self._lose(run, error)
         elif isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
@@ -273,7 +278,10 @@ class Worker:
             self.stop_now()
 
     def _lose(self, run: Run, error: BaseException) -> None:
-        if run.awaits_handler and not run.lost:
+        if self._lone_runs.is_waiting(run):
+            run.end(error)
+            self._ended(run, None)
+        elif run.awaits_handler and not run.lost:
             if not is_cancelled(error):
                 log.warning("the handler of item %s is interrupted, and its results are dropped: %s", str(run), error)
             run.end(error)
@@ -284,7 +292,10 @@ class Worker:
     async def _take_items(self) -> None:
         """Starts takes, and returns when the last item is settled."""
         while self._runs or self._takes or (self._left and not self._stopped):
-            free = int(min(self._left, self._options.parallel - self._busy)) - sum(self._takes)
+            if (lone := self._lone_runs).turn:
+                self._report_if_idle()
+            slots = 0 if lone.turn else min(self._options.parallel - self._busy, lone.most_in_a_take)
+            free = int(min(self._left, slots)) - sum(self._takes)
             may_take = free > 0 and not self._stopped and len(self._takes) < (_MOST_TAKES if self._plenty else 1)
             if may_take and not self._level.is_reached:
                 await self._await_level()
@@ -305,7 +316,7 @@ class Worker:
 
     async def _take_for(self, free: int) -> None:
         try:
-            if not self._stopped and (queues := self._waiting.open_queues()):
+            if not self._stopped and not self._lone_runs.turn and (queues := self._waiting.open_queues()):
                 await self._take(free, queues)
         except Exception as error:
             self._plenty = False
@@ -351,16 +362,49 @@ class Worker:
             options.queues.remove(served)
             options.queues.append(served)
         # The lease has run since the take was executed, however late its answer is.
-        extend_at, deadline = sent_at + options.lease / 3, self._now() + options.timeout
+        extend_at = sent_at + options.lease / 3
         self._last_take += 1
+        if (suspect := self._lone_runs.suspect_among(items)) and not self._stopped:
+            await self._begin_alone(suspect, items, extend_at)
+            return
         for item in items:
-            self._begin(run_of(WorkItem(**vars(item))), extend_at, deadline)
+            self._begin(run_of(WorkItem(**vars(item))), extend_at)
         if decisive and not items and not wait.throttled:
             if wait.stall and options.until_empty:
                 raise wait.stall
             self._found_nothing()
             if options.until_empty and not self._failure:
                 await _left_jobs.report(self._engine, queues, wait.pause)
+
+    async def _begin_alone(self, suspect: Item, items: list[Item], extend_at: float) -> None:
+        """Gives back the other items of the take, and also the suspect if another one has the turn."""
+        run, self._plenty = run_of(WorkItem(**vars(suspect))), False
+        run.lease_from = self._engine.dispatcher.replacements
+        if self._lone_runs.begin_turn(run):
+            items = [each for each in items if each is not suspect]
+            self._hold(run, extend_at)
+            self._lone_runs.decide()
+        self._left += len(items)
+
+        async def give_back(item: Item) -> None:
+            # After a refusal its lease is lost, or expires.
+            with suppress(RejectedError):
+                await insist(self._engine, commands.release(item, uncounted=True), run)
+
+        await asyncio.gather(*map(give_back, items))
+
+    def _turn_changed(self) -> None:
+        # Jobs may have arrived while the worker took none.
+        self._emptied = False
+        self._note_change()
+        self._report_if_idle()
+
+    def _report_if_idle(self) -> None:
+        if not self._takes and all(run is self._lone_runs.suspect or run in self._stuck for run in self._runs):
+            self._lone_runs.note_idle()
+
+    def _saved(self, run: Run) -> None:
+        self._lone_runs.end_turn(run)
 
     def _must_not_wait(self) -> bool:
         """Tells whether empty queues decide something, and no handler is left whose results could fill them."""
@@ -380,26 +424,35 @@ class Worker:
 
     def _note_change(self) -> None:
         self._changed.set()
-        if self._must_not_wait() or not self._waiting.are_open(self._wait.queues):
+        if self._lone_runs.turn or self._must_not_wait() or not self._waiting.are_open(self._wait.queues):
             self._wait.cancel()
 
-    def _begin(self, run: Run, extend_at: float, deadline: float) -> None:
-        run.extend_at, run.deadline, run.take = extend_at, deadline, self._last_take
+    def _hold(self, run: Run, extend_at: float) -> None:
+        run.extend_at, run.take = extend_at, self._last_take
         self._busy += 1
         self._runs[run] = None
-        run.started_at, run.cluster = self._now(), self._options.cluster
+        run.cluster = self._options.cluster
         run.lease_from = self._engine.dispatcher.replacements
         run.same_group = self._options.same_group
+
+    def _begin(self, run: Run, extend_at: float) -> None:
+        self._hold(run, extend_at)
         if self._stopped:
             self._ended(run, TakenBackError("the worker stops"))
         else:
-            run.receive, run.post = partial(self._saves.receive, run), self._engine._post_if_open
-            self._handlers.start(item_of(run), partial(self._ended, run))
+            self._start(run)
+
+    def _start(self, run: Run) -> None:
+        run.started_at = self._now()
+        run.deadline = run.started_at + self._options.timeout
+        run.receive, run.post = partial(self._saves.receive, run), self._engine._post_if_open
+        self._handlers.start(item_of(run), partial(self._ended, run))
 
     def _ended(self, run: Run, raised: BaseException | None) -> None:
         if not run.awaits_handler:
             return
         run.leave_handler()
+        self._lone_runs.end_turn(run)
         self._stuck.pop(run, None)
         self._busy -= 1
         self._changed.set()

@@ -5,12 +5,14 @@ import sqlite3
 from contextlib import suppress
 
 import ftqueue
+from ftqueue._connection._engine import Engine
 from tests.simulation.lockstep import say
 
 _NEXT_STATEMENT = "next"
+_BULK = bytes(40_000)
 
 
-async def handle(worker: str, database: sqlite3.Connection, item: ftqueue.WorkItem) -> None:
+async def handle(worker: str, engine: Engine, database: sqlite3.Connection, item: ftqueue.WorkItem) -> None:
     """Runs the statements after the last stored checkpoint."""
     say("began", worker, item.lease, item.id, item.text)
     statements = item.text.split("; ")
@@ -23,6 +25,10 @@ async def handle(worker: str, database: sqlite3.Connection, item: ftqueue.WorkIt
                 await _sleep_through_interrupts(int(millis) / 1000)
             case "push", queue, *texts:
                 item.push(queue, *texts)
+            case "bulk", queue:
+                item.push(queue, _BULK)
+            case "send", queue:
+                engine.execute(ftqueue.commands.push(queue, _BULK)).add_done_callback(asyncio.Future.exception)
             case "once", queue, text:
                 _once(database, item, queue, text)
             case "join", queue, batch:

@@ -3,6 +3,7 @@
 import logging
 import re
 import sqlite3
+from collections import defaultdict
 from functools import partial
 from typing import Any
 from unittest import mock
@@ -12,6 +13,7 @@ from ftqueue._connection import _engine
 from ftqueue._connection._settings import resolve
 from ftqueue._wire import _codec, _details
 from ftqueue._worker._handlers import HandlerTasks
+from ftqueue._worker._process_turns import ProcessTurns
 from ftqueue._worker._run import Run
 from ftqueue.commands import Command
 from ftqueue.worker import Worker, WorkOptions
@@ -56,11 +58,18 @@ class Workers(logging.Handler):
         super().__init__()
         self._loop, self._database = loop, database
         self._workers: dict[str, Worker] = {}
+        self._engines: dict[str, _engine.Engine] = {}
+        self._processes: dict[str, ProcessTurns] = defaultdict(ProcessTurns)
         #: The worker of each lease whose handler has started.
         self._owners: dict[str, str] = {}
-        loop.verbs |= {"start": self._start, "stop": lambda name: self._workers[name].stop()}
+        loop.verbs |= {"start": self._start, "stop": lambda name: self._workers[name].stop(), "kill": self._kill}
 
-    def _start(self, name: str, queues: str, slots: str, *settings: str) -> None:
+    def _kill(self, name: str) -> None:
+        self._engines[name].dispatcher.abort("killed")
+        self._engines[name].heartbeats.abort("killed")
+        self._workers[name].stop_now()
+
+    def _start(self, name: str, process: str, queues: str, slots: str, *settings: str) -> None:
         lease, timeout, backoff, grace = (int(millis) / 1000 for millis in settings[:4])
         same_group, until_empty = (flag == "true" for flag in settings[4:])
         options = WorkOptions(
@@ -77,15 +86,16 @@ class Workers(logging.Handler):
         )
         options.cluster = _DirectCluster()
         with mock.patch.object(_engine, "ClientLoop", lambda _: self._loop):
-            engine = _ThreadlessEngine(resolve("127.0.0.1:1", timeout=1, only_these=True))
+            engine = self._engines[name] = _ThreadlessEngine(resolve("127.0.0.1:1", timeout=1, only_these=True))
         engine.thread.join()
         self._loop.set_exception_handler(lambda _, context: say("raised", context["message"], repr(context.get("exception"))))
-        worker = self._workers[name] = Worker(engine, options, HandlerTasks(options, engine, _engine.Mailbox(self._loop)))
+        handlers = HandlerTasks(options, engine, _engine.Mailbox(self._loop))
+        worker = self._workers[name] = Worker(engine, options, handlers, self._processes[process])
         engine.spawn(worker.run, worker.stop_now, lambda _, error: say("ended", name, repr(error) if error else ""))
 
     async def _handle(self, name: str, item: ftqueue.WorkItem) -> None:
         self._owners[str(item.lease)] = name
-        await scripts.handle(name, self._database, item)
+        await scripts.handle(name, self._engines[name], self._database, item)
 
     def emit(self, record: logging.LogRecord) -> None:
         line = record.getMessage()

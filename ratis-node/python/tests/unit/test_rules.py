@@ -5,7 +5,7 @@ from pathlib import Path
 
 from ftqueue import Lease, Reason, RejectedError, commands
 from ftqueue._worker import _causes
-from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, decide
+from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, alone_millis, decide
 
 CASES = Path(__file__).parents[3] / "client/src/test/resources/run-rules.txt"
 
@@ -27,6 +27,11 @@ class RulesTest(unittest.TestCase):
         for cause, worker, words, expected in rows(4):
             state = {name: int(value or 1) for name, _, value in (word.partition("=") for word in words.split())}
             self.assertEqual(decision(cause, worker, **state), expected, (cause, worker, words))
+
+    def test_crashes_give_the_time_alone(self):
+        self.assertTrue(rows(2))
+        for crashes, millis in rows(2):
+            self.assertEqual(alone_millis(int(crashes)), int(millis), crashes)
 
     def test_each_refusal_gets_its_cause(self):
         self.assertTrue(rows(3))

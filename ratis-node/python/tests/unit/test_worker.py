@@ -74,10 +74,10 @@ class WorkerTest(WithEndlessQueue):
         with virtual_clock():
             watched = worker.Worker(engine, worker.WorkOptions("q", print, timeout=100), handlers)
         item = worker.WorkItem(b"", ftqueue.Lease(1, 1, 1), "1-1", "q", 1, {}, None, None)
-        watched._begin(item._run, extend_at=10, deadline=100)
+        watched._begin(item._run, extend_at=10)
         for second in range(1000):
             watched._watch(second)
-        self.assertEqual((engine.execute.call_count, item.interrupted), (10, False))
+        self.assertEqual((engine.heartbeats.send.call_count, item.interrupted), (10, False))
 
     def test_a_dead_letter_with_a_slow_report_is_not_logged_as_unsettled_too(self):
         def report(item, line, raised):
@@ -126,6 +126,19 @@ class WorkerTest(WithEndlessQueue):
             client.work("q", lambda item: eventually(lambda: self.executed(EXTEND)), lease=3000, count=1)
             client.close()
         self.assertEqual((len(self.executed(EXTEND)), len(self.executed(ACK))), (1, 1))
+
+    def test_an_extension_passes_a_large_result_in_a_second_session_that_ends_with_the_client(self):
+        def script(attempt):
+            if attempt.command[:1] == bytes([TRANSACTION]) and not self.executed(EXTEND):
+                clock.advance(1500 - clock.now())
+                return Reason.BUSY
+            return None
+
+        client, self.fake.script = self.connect(*self.fake.nodes), script
+        with virtual_clock() as clock:
+            client.work("q", lambda item: item.push("results", bytes(40_000)), lease=3000, count=1)
+            client.close()
+        self.assertEqual((len(self.executed(ACK)), self.fake.opened, self.fake.sessions), (1, 2, {}))
 
     def test_handlers_that_end_together_are_acknowledged_with_one_command(self):
         self.work_async(lambda item: None, parallel=64, count=200)

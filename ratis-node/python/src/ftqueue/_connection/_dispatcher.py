@@ -6,6 +6,7 @@ import math
 from collections import deque
 from collections.abc import Callable
 from itertools import count
+from uuid import UUID
 
 from .._wire import _codec, _details
 from ..commands import Command
@@ -175,6 +176,23 @@ class Dispatcher:
     def is_connected(self) -> bool:
         """Tells whether a wait can be registered, and `hold` be called, now."""
         return self._route.is_ready()
+
+    def is_served(self) -> bool:
+        """Tells whether a command would be sent at once, in a session that is open."""
+        return self._route.is_ready() and bool(self._session.id) and not self._session.leaving
+
+    def has_backlog(self, size: int) -> bool:
+        """Tells whether a new command would follow so many unanswered bytes, or a full window."""
+        session = self._session
+        if len(session.outstanding) + len(session.unsent) + len(self._held_back) >= session.window.size:
+            return True
+        # A request whose time is up can still be in the socket.
+        ahead = {*session.outstanding, *session.unsent, *self._held_back, *self._unnumbered, *self._in_flight.values()}
+        return sum(len(each.command.encoded) for each in ahead) >= size
+
+    def whereabouts(self) -> tuple[list[str], UUID | None]:
+        """Returns the known addresses, the connected one first, and the id of their cluster."""
+        return self._route.whereabouts()
 
     def hold(self, awaits: list[int], take: Request, answered: Callable[[bytes | Refusal | None], None]) -> Callable[[], object]:
         """Lets the node submit a take behind a push. Then `answered` gets its reply. Returns what forgets `answered`."""

@@ -22,6 +22,7 @@ from . import _green
 from ._dispatcher import Dispatcher
 from ._end_reads import EndReads
 from ._failures import describe, is_ours
+from ._heartbeats import Heartbeats
 from ._link import ClientLoop
 from ._session import Callback, Request
 from ._settings import Settings
@@ -119,6 +120,7 @@ class Engine:
         #: Why its thread has ended without a close, or nothing.
         self._failure = ""
         self.dispatcher = Dispatcher(settings, self.loop)
+        self.heartbeats = Heartbeats(settings, self.dispatcher, self.loop)
         self.end_reads = EndReads()
         self._tasks: dict[asyncio.Task[Any], _Spawned] = {}
         self.mailbox = Mailbox(self.loop, self.dispatcher.flush)
@@ -253,6 +255,8 @@ class Engine:
         self.mailbox.drain()
         with suppress(Exception):
             self.dispatcher.abort(self._failure)
+        with suppress(Exception):
+            self.heartbeats.abort(self._failure)
         # Lets the tasks end, and transports close their sockets.
         with suppress(BaseException):
             for task in asyncio.all_tasks(self.loop):
@@ -266,7 +270,9 @@ class Engine:
                 spawned.hurry()
             if self._tasks:
                 await asyncio.wait(self._tasks, timeout=2 * _CLOSE_SECONDS)
+            second = self.loop.create_task(self.heartbeats.close(_CLOSE_SECONDS))
             await self.dispatcher.close(_CLOSE_SECONDS)
+            await second
             # Lets cancelled tasks end, and transports close their sockets.
             if others := asyncio.all_tasks() - {asyncio.current_task()}:
                 await asyncio.wait(others, timeout=_CLOSE_SECONDS)

@@ -6,6 +6,7 @@ import asyncio
 import logging
 import time
 from typing import Protocol
+from uuid import UUID
 
 from .._wire import _codec
 from ..errors import Reason
@@ -64,6 +65,11 @@ class Route:
     def is_led(self) -> bool:
         """Tells whether the node names a leader."""
         return bool(self._link and self._link.leader[0])
+
+    def whereabouts(self) -> tuple[list[str], UUID | None]:
+        """Returns the known addresses, the connected one first, and the id of their cluster."""
+        connected = [self._link.address] if self._link else []
+        return list(dict.fromkeys(connected + self._addresses)), self._cluster_id
 
     def send(self, frame: bytes) -> None:
         if self._link:

@@ -19,6 +19,12 @@ _RUN_TIME_DIVISOR = 10
 _SHORTEST_UNCOUNTED = 1_000
 #: The first and the longest delay.
 _AFTER_A_WAIT, _OVERSIZED = (5_000, 600_000), (60_000, 86_400_000)
+_WAIT_TO_BE_ALONE = (5_000, 40_000)
+_CRASHES_UNTIL_ALONE, _FIRST_ALONE = 2, 60_000
+#: The jobs that still run may wait for the suspect. So it starts beside them after so many returns; each crash doubles that.
+_FIRST_MOST_RETURNS = 3
+#: Other jobs get so many times as long as a suspect has held them up.
+_OTHERS_SHARE = 4
 
 
 class Cause(Enum):
@@ -36,6 +42,9 @@ class Cause(Enum):
     BLOCKED = auto()
     BLOCKED_CHECKPOINT = auto()
     FULL_GROUP = auto()
+    #: The job must run alone and has not started, since its process holds other jobs. Of its `Deliveries`, all counted ones
+    #: before this are crashes, and the uncounted ones are its returns for this cause.
+    NOT_ALONE = auto()
 
 
 class Phase(Enum):
@@ -54,6 +63,8 @@ class Action(Enum):
     GIVE_BACK = auto()
     COUNT = auto()
     REJECT = auto()
+    #: Start the handler although other jobs run. No other suspect waits during the delay.
+    START = auto()
 
 
 class Decision(NamedTuple):
@@ -105,6 +116,25 @@ def decide(cause: Cause, worker: Phase, job: Deliveries, wait: Wait) -> Decision
             return _wait_at_most(_limit(_CHECKPOINT_WAIT, wait.run, wait), worker, job, wait)
         case Cause.FULL_GROUP:
             return _wait_at_most(_limit(_GROUP_WAIT, wait.run / _RUN_TIME_DIVISOR, wait), worker, job, wait)
+        case Cause.NOT_ALONE:
+            return for_another_worker if stops else _wait_to_be_alone(job, wait)
+
+
+def alone_millis(crashes: int) -> int:
+    """Returns how long a job runs alone at most, after so many possible crashes of its process; 0 if it runs beside others."""
+    return 0 if crashes < _CRASHES_UNTIL_ALONE else _FIRST_ALONE << _doublings(crashes)
+
+
+def _doublings(crashes: int) -> int:
+    return min(crashes - _CRASHES_UNTIL_ALONE, 16)
+
+
+def _wait_to_be_alone(job: Deliveries, wait: Wait) -> Decision:
+    limit = _doubled(job, *_WAIT_TO_BE_ALONE)
+    if not wait.futile and wait.waited < limit:
+        return Decision(Action.WAIT, limit - wait.waited)
+    action = Action.GIVE_BACK if job.uncounted < _FIRST_MOST_RETURNS << _doublings(job.counted - 1) else Action.START
+    return Decision(action, max(_FIRST_ALONE, _OTHERS_SHARE * limit))
 
 
 def _count(job: Deliveries) -> Decision:

@@ -36,6 +36,8 @@ class Owner(Protocol):
 
     def _lose(self, run: Run, error: BaseException) -> None: ...
 
+    def _saved(self, run: Run) -> None: ...
+
 
 class Saves:
     """A checkpoint is stored or ends its run, since the handler no longer has the results that it carries."""
@@ -79,6 +81,7 @@ class Saves:
             run.note_stored(save)
             run.restart_timeout(self._worker._timeout(run))
             run.has_saved, run.started_at = True, self._now()
+            self._worker._saved(run)
 
     def _answer(self, run: Run, reply: Reply, saving: "asyncio.Task[None]") -> None:
         if run.saving is saving:

@@ -302,7 +302,7 @@ class Settlement:
             self._options.application.faults.job_returned(why)
         if not ((stops or at_checkpoint) and run.has_saved and not seconds and await self._hand_over(run)):
             # A stop is no failure of the job.
-            reason = "" if cause in (Cause.INTERRUPTED, Cause.FAILED) else with_frames(describe(why), why)
+            reason = "" if cause in (Cause.INTERRUPTED, Cause.FAILED, Cause.NOT_ALONE) else with_frames(describe(why), why)
             await self._give_back(run, partial(commands.release, run.item, delay=seconds, uncounted=True), reason)
         if at_checkpoint:
             log.info("item %s is stopped, and goes on from its checkpoints in its next delivery", str(run))

@@ -37,6 +37,9 @@ final class WorkerListing {
     /** The waits of one gRPC channel have one key, and so have the SQS programs of one identity. */
     private record Key(String name, String identity, String address) {}
 
+    /** The address of a connection with takes, by the worker's name, identity and host. */
+    private final Map<Key, String> takers = new HashMap<>();
+
     private static final class Row {
         private final Map<String, ConnectedWorker.Queue> queues = new TreeMap<>();
         private long heardMillis = Long.MAX_VALUE;
@@ -50,6 +53,12 @@ final class WorkerListing {
         for (Notes connection : connections) {
             queues.addAll(connection.waits());
             connection.takes().forEach(take -> queues.addAll(take.source().queues()));
+            for (Take take : connection.takes()) {
+                take.source()
+                        .name()
+                        .ifPresent(name -> takers.put(
+                                onItsHost(connection, name), connection.origin().address()));
+            }
         }
         this.leases = state.leasesOf(queues);
     }
@@ -85,12 +94,22 @@ final class WorkerListing {
             }
             if (nowNanos - take.nanos() < RECENT_NANOS
                     || queues.stream().anyMatch(queue -> queue.waits() || queue.running() > 0)) {
-                queues.forEach(queue -> add(connection, name.get(), queue));
+                // A worker can have a second connection for its extensions.
+                boolean takesHere = connection.takes().stream()
+                        .anyMatch(each -> each.source().name().equals(name));
+                String own = connection.origin().address();
+                String address = takesHere ? own : takers.getOrDefault(onItsHost(connection, name.get()), own);
+                queues.forEach(queue -> add(connection, name.get(), address, queue));
             }
         }
         existing(connection.waits()).stream()
                 .filter(queue -> !named.contains(queue.queue()))
-                .forEach(queue -> add(connection, "", use(connection, "", queue, true)));
+                .forEach(queue -> add(connection, "", connection.origin().address(), use(connection, "", queue, true)));
+    }
+
+    private static Key onItsHost(Notes connection, String name) {
+        String address = connection.origin().address();
+        return new Key(name, connection.origin().identity().name(), address.substring(0, address.lastIndexOf(':') + 1));
     }
 
     private List<QueueLeases> existing(List<QueueRef> queues) {
@@ -104,9 +123,9 @@ final class WorkerListing {
                 queue.heldBy(connection.origin().identity().name(), name));
     }
 
-    private void add(Notes connection, String name, ConnectedWorker.Queue queue) {
+    private void add(Notes connection, String name, String address, ConnectedWorker.Queue queue) {
         Origin origin = connection.origin();
-        Row row = rows.computeIfAbsent(new Key(name, origin.identity().name(), origin.address()), any -> new Row());
+        Row row = rows.computeIfAbsent(new Key(name, origin.identity().name(), address), any -> new Row());
         row.heardMillis = Math.min(row.heardMillis, TimeUnit.NANOSECONDS.toMillis(nowNanos - connection.heardNanos()));
         row.queues.merge(queue.label().toString(), queue, (one, other) -> one.waits() ? one : other);
     }

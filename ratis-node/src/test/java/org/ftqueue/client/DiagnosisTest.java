@@ -291,6 +291,7 @@ class DiagnosisTest {
                         "failing",
                         "--group-max-items",
                         stage -> stage.fillGroupOfResults().push(1).pushTo("results", 1));
+            case NOT_ALONE -> stuck(name, "failing", "lease expired", Stage::suspectBesideALongJob);
         };
     }
 
@@ -484,6 +485,16 @@ class DiagnosisTest {
             action.run();
             cluster.schedule(millis, () -> every(millis, action));
             return this;
+        }
+
+        void suspectBesideALongJob() {
+            push(1);
+            for (int crash = 0; crash < 2; crash++) {
+                apply(new QueueCommand.Take(List.of(QUEUE), 1, 1));
+                cluster.pass(SECOND + 1);
+            }
+            queues.add("results", "long", PushOptions.NONE);
+            work(WorkOptions.of("results", "jobs").withParallel(2), HOUR / 2, item -> {});
         }
 
         List<Diagnosis> watch(long millis) {

@@ -13,6 +13,8 @@ import org.ftqueue.env.Randomness;
 final class JavaWorkers implements SimulatedWorkers {
     private final Logger log = Logger.getLogger(Worker.class.getName());
     private final Map<Integer, Runnable> stops = new HashMap<>();
+    private final Map<Integer, Runnable> kills = new HashMap<>();
+    private final Map<Integer, ProcessTurns> processes = new HashMap<>();
     private final UnreliableCluster cluster;
     private final WorkerHistory history;
     private final ScriptedHandler handler;
@@ -30,7 +32,7 @@ final class JavaWorkers implements SimulatedWorkers {
     }
 
     @Override
-    public void start(int worker, Settings settings) {
+    public void start(int worker, int process, Settings settings) {
         Duration backoff = Duration.ofMillis(settings.backoffMillis());
         WorkOptions options = WorkOptions.of(settings.queues().toArray(String[]::new))
                 .withParallel(settings.slots())
@@ -38,19 +40,25 @@ final class JavaWorkers implements SimulatedWorkers {
                 .withLimit(Duration.ofMillis(TIMEOUT_MILLIS))
                 .withDelays(backoff, backoff);
         options = settings.sameGroup() ? options.withSameGroup() : options;
+        FtqClient client = cluster.client(WorkerFixture.OPTIONS);
         WorkLoop loop = new WorkLoop(
-                new Requests(cluster.client(WorkerFixture.OPTIONS).dispatcher()),
+                new Requests(client.dispatcher()),
                 settings.untilEmpty() ? options.withUntilEmpty() : options,
-                item -> handler.handle(worker, item),
+                item -> handler.handle(worker, client, item),
                 listener(worker),
                 // One event starts one thread, so handlers never run beside each other.
                 call -> cluster.execute(() -> cluster.handlers().execute(call)),
                 Runnable::run,
-                jitter);
+                jitter,
+                processes.computeIfAbsent(process, number -> ProcessTurns.ofAWorkersProcess()));
         var unused = loop.ended()
                 .whenComplete((nothing, why) ->
                         history.workerEnded(worker, Optional.ofNullable(why).map(Throwable::toString)));
         stops.put(worker, () -> loop.stop(settings.graceMillis()));
+        kills.put(worker, () -> {
+            client.abort();
+            cluster.execute(loop::leave);
+        });
         cluster.execute(loop::start);
     }
 
@@ -70,6 +78,11 @@ final class JavaWorkers implements SimulatedWorkers {
     @Override
     public void stop(int worker) {
         cluster.execute(stops.get(worker));
+    }
+
+    @Override
+    public void kill(int worker) {
+        kills.get(worker).run();
     }
 
     @Override

@@ -200,7 +200,8 @@ class NoSilentFailureTest extends WorkerFixture {
                         new WorkListener() {},
                         cluster,
                         Runnable::run,
-                        Randomness.seeded(1))
+                        Randomness.seeded(1),
+                        ProcessTurns.none())
                 .start();
         cluster.pass(SECOND / 2);
         assertLogged("failed");

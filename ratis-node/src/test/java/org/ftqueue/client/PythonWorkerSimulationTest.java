@@ -27,6 +27,20 @@ class PythonWorkerSimulationTest {
     }
 
     @Test
+    void aJobThatKillsItsWorkerDiesAlone() throws IOException {
+        try (PythonProcess python = new PythonProcess()) {
+            SuspectTrial.checkAll(python);
+        }
+    }
+
+    @Test
+    void leasesOutlastLargeRequestsThatWait() throws IOException {
+        try (PythonProcess python = new PythonProcess()) {
+            BulkTrial.checkAll(python);
+        }
+    }
+
+    @Test
     void aSeedRepeatsExactly() throws IOException {
         // A process logs some warnings only once.
         try (PythonProcess python = new PythonProcess();

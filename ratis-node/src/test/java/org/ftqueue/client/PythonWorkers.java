@@ -30,10 +30,11 @@ final class PythonWorkers implements SimulatedWorkers {
     }
 
     @Override
-    public void start(int worker, Settings settings) {
-        send("start %s %s %s %s %s %s %s %s %s"
+    public void start(int worker, int process, Settings settings) {
+        send("start %s %s %s %s %s %s %s %s %s %s"
                 .formatted(
                         worker,
+                        process,
                         String.join(",", settings.queues()),
                         settings.slots(),
                         settings.leaseMillis(),
@@ -47,6 +48,11 @@ final class PythonWorkers implements SimulatedWorkers {
     @Override
     public void stop(int worker) {
         send("stop " + worker);
+    }
+
+    @Override
+    public void kill(int worker) {
+        send("kill " + worker);
     }
 
     /** Python logs a failure or a return before the cluster has answered. */

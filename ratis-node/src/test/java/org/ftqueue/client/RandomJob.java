@@ -29,6 +29,12 @@ record RandomJob(
         return new RandomJob(name, script, List.of(name), List.of(), List.of(), "return");
     }
 
+    /** Returns a job whose acknowledgement needs a turn at the node. Its target is never full. */
+    static RandomJob withALargeResult(String name) {
+        String script = "job " + name + "; bulk receipts; push receipts " + name + "; return";
+        return new RandomJob(name, script, List.of(), List.of(name), List.of(), "return");
+    }
+
     /** @param limitedDeliveries whether the queue makes a dead letter of a job that always fails */
     static RandomJob of(String name, Dice dice, boolean limitedDeliveries) {
         List<String> statements = new ArrayList<>(List.of("job " + name));

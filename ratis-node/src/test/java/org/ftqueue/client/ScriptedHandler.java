@@ -39,7 +39,7 @@ final class ScriptedHandler {
     }
 
     /** Is the {@link WorkHandler} of this worker. */
-    void handle(int worker, WorkItem item) throws InterruptedException, ExecutionException {
+    void handle(int worker, FtqClient client, WorkItem item) throws InterruptedException, ExecutionException {
         int place = ++starts;
         history.began(worker, item.lease().toString(), item.id().toString(), item.text());
         List<String> statements = List.of(item.text().split("; "));
@@ -50,19 +50,24 @@ final class ScriptedHandler {
                 words.remove(0);
             }
             try {
-                execute(item, words, next);
+                execute(client, item, words, next);
             } finally {
                 awaitTurn(place);
             }
         }
     }
 
-    private void execute(WorkItem item, List<String> words, int index) throws InterruptedException, ExecutionException {
+    private void execute(FtqClient client, WorkItem item, List<String> words, int index)
+            throws InterruptedException, ExecutionException {
         switch (words.get(0)) {
             case "sleep" -> timer(words.get(1)).get();
             case "deaf" -> timer(words.get(1)).join();
             case "push" ->
                 item.push(words.get(1), words.subList(2, words.size()).toArray(String[]::new));
+            case "bulk" -> item.push(bulk(words.get(1)));
+            case "send" -> {
+                var unused = client.submit(bulk(words.get(1))).thenAccept(read -> {});
+            }
             case "once" -> once(item, words.get(1), words.get(2));
             case "join" ->
                 item.push(new QueueCommand.Push(
@@ -77,6 +82,10 @@ final class ScriptedHandler {
             case "reject" -> throw new PermanentFailureException("on purpose");
             default -> {}
         }
+    }
+
+    private static QueueCommand.Push bulk(String queue) {
+        return new QueueCommand.Push(QueueRef.of(Label.of(queue)), List.of(new byte[SimulatedWorkers.BULK_BYTES]));
     }
 
     /** Makes the calls of {@link JobRun} that the outbox's once makes. */

@@ -13,6 +13,8 @@ import java.util.Set;
  * sleep MILLIS           ends early at an interrupt
  * deaf MILLIS            ignores interrupts
  * push QUEUE TEXT...     one push with these items
+ * bulk QUEUE             pushes an item so large that its request needs a turn at the node
+ * send QUEUE             the same as a request of its own on the worker's client, without waiting for the answer
  * once QUEUE TEXT        commits an effect that pushes the text
  * join QUEUE BATCH       pushes a member of the batch
  * open QUEUE BATCH       opens a batch that ends with a push to the queue
@@ -26,6 +28,9 @@ import java.util.Set;
 interface SimulatedWorkers extends AutoCloseable {
     /** The timeout of each handler. */
     int TIMEOUT_MILLIS = 10_000;
+
+    /** The size of the item of {@code bulk} and {@code send}. */
+    int BULK_BYTES = 40_000;
 
     /** Makes the workers of one run. The seed chooses the jitter of their backoff. */
     interface Language {
@@ -43,7 +48,15 @@ interface SimulatedWorkers extends AutoCloseable {
             boolean untilEmpty) {}
 
     /** Starts a worker with a client of its own, which stays open after the worker's end. Each worker needs a new number. */
-    void start(int worker, Settings settings);
+    default void start(int worker, Settings settings) {
+        start(worker, worker, settings);
+    }
+
+    /** The same in the process with this number, which other workers can share. */
+    void start(int worker, int process, Settings settings);
+
+    /** Lets nothing more of this worker reach the cluster. It may still report. */
+    void kill(int worker);
 
     /** Begins the grace period of a worker. */
     void stop(int worker);

@@ -30,6 +30,7 @@ import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.WaitState;
+import org.ftqueue.edge.BodyTurns;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.ordering.OrderedEntry;
@@ -73,6 +74,7 @@ final class UnreliableCluster implements EventThread {
     private long submittedCommands;
     private long readNanos;
     private long nextReadNanos;
+    private long turnsAtNanos;
     private long connections;
     private long silentConnections;
     private Level level = Level.FIRST;
@@ -266,6 +268,11 @@ final class UnreliableCluster implements EventThread {
         lost = what;
     }
 
+    /** For so long no large request gets its turn, and a connection that has sent one is not read. */
+    void holdLargeRequests(long millis) {
+        turnsAtNanos = Math.max(turnsAtNanos, events.nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
     /** Nothing more comes over the connections that there are, though they stay open. */
     void pauseConnectedNodes() {
         silentConnections = connections;
@@ -354,6 +361,9 @@ final class UnreliableCluster implements EventThread {
         private final Map<Long, LocalView.Waiter> waiters = new HashMap<>();
         private boolean closed;
 
+        /** The frames of the connection from a large request on, which waits for its turn. */
+        private List<ClientFrame> unread = new ArrayList<>();
+
         /** Of the connection, 0 while there is none. */
         private long serial;
 
@@ -383,7 +393,39 @@ final class UnreliableCluster implements EventThread {
         }
 
         @Override
+        public Optional<ClientOptions> optionsOfASecond(ClientOptions own) {
+            return Optional.of(own);
+        }
+
+        @Override
         public void send(ClientFrame frame) {
+            boolean waits = events.nowNanos() < turnsAtNanos
+                    && frame instanceof ClientFrame.Submit submit
+                    && submit.envelope().command().length >= BodyTurns.LARGE_BYTES;
+            if (waits && unread.isEmpty()) {
+                List<ClientFrame> frames = unread;
+                events.after(turnsAtNanos - events.nowNanos(), () -> {
+                    frames.forEach(this::read);
+                    frames.clear();
+                });
+            }
+            if (waits || !unread.isEmpty()) {
+                unread.add(frame);
+            } else {
+                read(frame);
+            }
+        }
+
+        /** Drops the unread requests. The frames about waits are read, since each cancellation needs its wait. */
+        private void dropUnread() {
+            unread.stream()
+                    .filter(frame -> frame instanceof ClientFrame.Await || frame instanceof ClientFrame.CancelAwait)
+                    .forEach(this::read);
+            unread.clear();
+            unread = new ArrayList<>();
+        }
+
+        private void read(ClientFrame frame) {
             if (frame instanceof ClientFrame.Await await) {
                 Runnable wake = () -> tell(() -> listener.itemReady(await.correlation(), 0));
                 try {
@@ -511,6 +553,7 @@ final class UnreliableCluster implements EventThread {
         private void lose(long connection) {
             if (connection == serial && serial != 0) {
                 serial = 0;
+                dropUnread();
                 listener.lost();
                 open();
             }

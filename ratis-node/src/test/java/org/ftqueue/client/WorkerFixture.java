@@ -128,7 +128,8 @@ abstract class WorkerFixture {
                 new Heard(),
                 handlers,
                 Runnable::run,
-                Randomness.seeded(1));
+                Randomness.seeded(1),
+                ProcessTurns.ofAWorkersProcess());
         cluster.execute(loop::start);
         return loop;
     }

@@ -17,11 +17,12 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueuedItem;
 
 /**
- * One seed of real workers on the real replica, in virtual time. Random jobs meet full targets, missing rights, cancellations, outages and
- * stops. Then the faults end, all jobs must finish, and {@link WorkerChecks} judges each.
+ * One seed of real workers on the real replica, in virtual time. Random jobs meet full targets, missing rights, cancellations, outages,
+ * stops, and large requests that wait. Then the faults end, all jobs must finish, and {@link WorkerChecks} judges each.
  */
 final class WorkerSimulation {
     private static final int STEPS = 40;
@@ -93,6 +94,9 @@ final class WorkerSimulation {
             startWorker(workers);
             for (int step = 0; step < STEPS; step++) {
                 act(workers);
+                if (seed % 4 == 3 && step % 10 == 2) {
+                    holdALargeResult();
+                }
                 cluster.pass(dice.oneOf(0, 3, 100, 1_000, 5_000));
             }
             recover();
@@ -171,6 +175,15 @@ final class WorkerSimulation {
                 conditions.groups() == Groups.NONE
                         ? PushOptions.NONE
                         : PushOptions.NONE.inGroup(Label.of(dice.oneOf("ann", "ben", "cem"))));
+    }
+
+    /** Draws nothing, so that the kept seeds stay as they are. */
+    private void holdALargeResult() {
+        RandomJob job = RandomJob.withALargeResult("j" + jobs.size());
+        jobs.add(job);
+        history.note("push " + job.name() + ", and large requests wait");
+        queues.add("jobs", job.script(), PushOptions.NONE);
+        cluster.holdLargeRequests(8 * SECOND);
     }
 
     private void limitResults(int items) {
@@ -273,6 +286,10 @@ final class WorkerSimulation {
         limitResults(NO_LIMIT);
         if (conditions.groups() == Groups.FAIR) {
             queues.makeFair("results", Fairness.Change.NONE.withGroupMaxItems(0));
+        }
+        if (conditions.groups() == Groups.ORDERED) {
+            // Dead letters hold their groups until now.
+            queues.apply(QueueCommand.Configure.skipDead(UnreliableCluster.QUEUE, true));
         }
         for (long millis = 0; millis < RECOVERY_MILLIS && hasOpenJobs(); millis += 5 * SECOND) {
             cluster.pass(5 * SECOND);

@@ -21,6 +21,16 @@ class WorkerSimulationTest {
     }
 
     @Test
+    void aJobThatKillsItsWorkerDiesAlone() {
+        SuspectTrial.checkAll(JavaWorkers::new);
+    }
+
+    @Test
+    void leasesOutlastLargeRequestsThatWait() {
+        BulkTrial.checkAll(JavaWorkers::new);
+    }
+
+    @Test
     void aSeedRepeatsExactly() {
         assertThat(new WorkerSimulation(1).run(JavaWorkers::new).trace())
                 .isEqualTo(new WorkerSimulation(1).run(JavaWorkers::new).trace());

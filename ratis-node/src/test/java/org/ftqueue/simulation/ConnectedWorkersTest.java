@@ -141,6 +141,17 @@ class ConnectedWorkersTest {
     }
 
     @Test
+    void aSecondConnectionForExtensionsAddsNoWorker() {
+        byte[] extension = QueueOps.encode(new QueueCommand.Extend(lease("web:7"), 30_000));
+        send(take("web:7", JOBS));
+        connect("10.0.0.7:5124").received(submit(extension));
+        assertThat(listed()).containsExactly("web:7 busy 1 [jobs]");
+
+        connect("10.0.0.8:5124").received(submit(extension));
+        assertThat(listed()).hasSize(2);
+    }
+
+    @Test
     void aWaitWithoutATakeHasNoNameAndAProducerIsNoWorker() {
         send(push("a"));
         connect("10.0.0.8:1").beginWait(0, JOBS);

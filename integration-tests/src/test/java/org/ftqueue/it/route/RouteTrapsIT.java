@@ -361,22 +361,18 @@ class RouteTrapsIT extends RouteFixture {
             route.intercept(new Reply(502, ""));
             crashes.incrementAndGet();
         });
-        AtomicInteger running = new AtomicInteger();
+        ItemId bad = push("bad");
+        List<ItemId> healthy = List.of(push("a"), push("b"), push("c"));
         serve(job -> {
             if (crashes.get() < 2) {
                 crash.await();
                 return new Reply(502, "");
             }
-            running.incrementAndGet();
-            await().dontCatchUncaughtExceptions()
-                    .pollDelay(Duration.ofMillis(50))
-                    .until(() -> client.size(JOBS).join() == 0);
-            return running.getAndDecrement() > 1 || job.field("item").equals("bad")
-                    ? new Reply(502, "")
-                    : TestRoute.DONE;
+            long leased = Stream.concat(Stream.of(bad), healthy.stream())
+                    .filter(id -> status(id).state() == ItemState.LEASED)
+                    .count();
+            return leased > 1 || job.field("item").equals("bad") ? new Reply(502, "") : TestRoute.DONE;
         });
-        ItemId bad = push("bad");
-        List<ItemId> healthy = List.of(push("a"), push("b"), push("c"));
         start(SHORT_LIMIT.withParallel(4), client);
         for (int awaited : List.of(1, 2)) {
             await().until(() -> crashes.get() == awaited && client.size(JOBS).join() == 4);

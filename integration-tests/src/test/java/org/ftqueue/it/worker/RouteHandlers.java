@@ -26,9 +26,10 @@ final class RouteHandlers implements AutoCloseable {
 
     RouteHandlers() throws IOException {}
 
-    /** A route gets no interrupt, has no steps, reports progress only with a checkpoint, and cannot end its worker. */
+    /** A route gets no interrupt, has no steps, reports progress only with a checkpoint, and cannot end or kill its worker. */
     static boolean applies(String row) {
-        return !row.matches("(swallows|outlasts|steps|nests|overlaps|retries|repeats|babbles|reports|watches) .*")
+        return !row.matches(
+                        "(swallows|outlasts|steps|nests|overlaps|retries|repeats|babbles|reports|watches|survives) .*")
                 && !(row.contains("broken ") && row.contains("| error"));
     }
 

@@ -233,11 +233,12 @@ class WorkerScenariosIT {
         CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES).execute(python::destroyForcibly);
         try (BufferedReader ends = python.inputReader(StandardCharsets.UTF_8);
                 BufferedWriter orders = python.outputWriter(StandardCharsets.UTF_8)) {
-            assertFollowsTheTable(row -> true, (node, handler, clock) -> {
-                orders.write(node + " " + handler + "\n");
-                orders.flush();
-                return String.valueOf(ends.readLine());
-            });
+            assertFollowsTheTable(
+                    row -> !mode.equals("processes") || !row.startsWith("survives"), (node, handler, clock) -> {
+                        orders.write(node + " " + handler + "\n");
+                        orders.flush();
+                        return String.valueOf(ends.readLine());
+                    });
         } finally {
             python.destroyForcibly();
         }

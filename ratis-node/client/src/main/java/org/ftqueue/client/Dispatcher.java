@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.LibraryVersions;
 import org.ftqueue.api.Machine;
@@ -65,6 +66,7 @@ final class Dispatcher {
     private final RetryPause pause = new RetryPause();
     private final DrainRate drain;
     private final UnreadFailures unread;
+    private final Heartbeats heartbeats;
     private Operation opening;
     private long lastCorrelation;
 
@@ -97,6 +99,8 @@ final class Dispatcher {
         this.tooLarge = route::tooLarge;
         this.inboxes = new InboxWatches(route, thread, () -> ++lastCorrelation);
         this.awaits = new ItemAwaits(route, thread, () -> ++lastCorrelation);
+        this.heartbeats = new Heartbeats(
+                this, () -> route.optionsOfASecond(options).map(same -> new Dispatcher(same, clock, thread, routes)));
         this.allowance = new SessionAllowance(clock.monotonicNanos());
         this.silence = new SilenceTimeout(options.attemptTimeout());
         this.whyUnsent = Outcome.rejected(
@@ -125,6 +129,31 @@ final class Dispatcher {
     /** For use on {@link #thread()} only. */
     Route route() {
         return route;
+    }
+
+    /** For use on {@link #thread()} only. */
+    Heartbeats heartbeats() {
+        return heartbeats;
+    }
+
+    /** Returns whether a command would be sent at once, in a session that is open. Own thread. */
+    boolean isServed() {
+        return route.isReady() && session.idToClose().isPresent();
+    }
+
+    /** Returns whether a new command would follow so many unanswered bytes, or a full window. Own thread. */
+    boolean hasBacklog(int bytes) {
+        // An operation whose time is up can still be in the socket.
+        return session.isFull()
+                || Stream.of(
+                                        session.commands().stream(),
+                                        incoming.stream().map(Incoming::operation),
+                                        unnumbered.stream(),
+                                        inFlight.values().stream().filter(Operation::isGivenUp))
+                                .flatMap(each -> each)
+                                .mapToLong(Operation::commandBytes)
+                                .sum()
+                        >= bytes;
     }
 
     EventThread thread() {
@@ -563,6 +592,7 @@ final class Dispatcher {
         unread.reportNow();
         closed = true;
         keepAliveTimer.cancel();
+        var unused = heartbeats.close();
         route.close();
         whyUnsent = CLOSED;
         session.abandon(whyUnsent);

@@ -256,7 +256,7 @@ public final class FtqClient implements AutoCloseable {
                         .idToClose()
                         .map(id -> unnumbered(correlation -> new ClientFrame.Submit(correlation, Envelope.close(id))))
                         .orElseGet(() -> CompletableFuture.completedFuture(null))
-                        .thenAccept(answer -> result.complete(null)));
+                        .runAfterBoth(dispatcher.heartbeats().close(), () -> result.complete(null)));
         return result;
     }
 

@@ -91,6 +91,7 @@ final class HeldItem {
     private final HandlerCall call;
     private final ItemSaves saves;
     private State state = State.RUNNING;
+    private boolean started;
     private boolean handled;
     private boolean overdue;
     private EventThread.Timer extension = () -> {};
@@ -135,12 +136,17 @@ final class HeldItem {
         return state == State.ENDED;
     }
 
+    /** Begins to extend the lease. That goes on until the cluster has confirmed the end of this delivery, or the timeout has passed. */
+    void keepLease() {
+        extendLater();
+    }
+
     void start(Executor handlers) {
+        started = true;
         if (loop.options().sameGroup()) {
             item.passGroupOn();
         }
         item.run().steps().heldBy(saves);
-        extendLater();
         restartTimeout();
         var unused = call.ended().whenCompleteAsync(this::handled, thread);
         handlers.execute(call);
@@ -154,9 +160,12 @@ final class HeldItem {
     }
 
     private void extend() {
+        if (loop.over().isDone()) {
+            return;
+        }
         // Work in another process also outlasts a worker that is killed.
         long millis = Math.max(loop.options().lease().toMillis(), Math.min(mayRunMillis(), Lease.MAX_MILLIS));
-        var unused = loop.client().submit(new Extend(lease(), millis), cluster).thenAcceptAsync(this::extended, thread);
+        loop.client().dispatcher().heartbeats().send(new Extend(lease(), millis), cluster, this::extended);
         extension.cancel();
         extendLater();
     }
@@ -179,6 +188,8 @@ final class HeldItem {
             timer.cancel();
             state = State.SETTLING;
             acknowledged(refusal);
+        } else if (state == State.RUNNING && !started) {
+            leaveHandler(() -> endWithoutLease(cancelled));
         } else if (state == State.RUNNING) {
             endWithoutLease(cancelled);
             item.run().interrupt();
@@ -281,6 +292,11 @@ final class HeldItem {
         leaveHandler(() -> interrupted(new InterruptedException("its handler did not finish")));
     }
 
+    /** Gives the item back uncounted, and leaves its last failure as it is. */
+    void giveBackUnstarted(Throwable why, long delayMillis) {
+        leaveHandler(() -> giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, ""), why));
+    }
+
     private void handled(SplitRequest acknowledgement, @Nullable Throwable thrown) {
         leaveHandler(thrown == null ? () -> succeeded(acknowledgement) : () -> failed(thrown));
     }
@@ -290,7 +306,6 @@ final class HeldItem {
         if (!handled) {
             handled = true;
             timer.cancel();
-            extension.cancel();
             saves.end();
             (state == State.RUNNING ? outcome : afterHandler).run();
             loop.handled(this, state == State.ENDED);
@@ -380,6 +395,7 @@ final class HeldItem {
             case GIVE_BACK -> returnUncounted(event, decision.delayMillis());
             case COUNT -> count(How.RELEASE, event, decision.delayMillis());
             case REJECT -> count(How.REJECT, event, decision.delayMillis());
+            case START -> throw new IllegalStateException("the handler has started already");
         }
     }
 
@@ -570,7 +586,6 @@ final class HeldItem {
 
     private void sendGiveBack(GiveBack back, Throwable why) {
         afterHandler = () -> {};
-        extension.cancel();
         saves.progress().flush();
         boolean handsOver = saves.hasAdvanced()
                 && (why.equals(STOP) || loop.isStopped())

@@ -178,6 +178,7 @@ final class ItemSaves implements JobSteps.Holder {
             held.partStored();
         } else if (outcome instanceof Outcome.Applied) {
             advanced = true;
+            loop.loneRuns().endTurn(held);
             held.restartTimeout();
             waiting.complete(null);
         } else if (!(outcome instanceof Outcome.Rejected refusal)) {

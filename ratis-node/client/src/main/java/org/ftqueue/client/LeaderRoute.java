@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
@@ -164,6 +165,24 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     @Override
     public void heardOf(Level level) {
         hasNewestLevel |= level.isAtLeast(Level.NEWEST);
+    }
+
+    /** The configured nodes may all have been replaced, and their addresses may lead to another cluster. */
+    @Override
+    public Optional<ClientOptions> optionsOfASecond(ClientOptions own) {
+        List<NodeAddress> known = Stream.concat(
+                        ready ? Stream.of(link.address()) : Stream.empty(), nodes.usable().stream())
+                .map(address -> address.inCluster(cluster.id()))
+                .distinct()
+                .toList();
+        return Optional.of(new ClientOptions(
+                known,
+                own.deadline(),
+                own.attemptTimeout(),
+                own.maxOutstanding(),
+                own.followLeader(),
+                own.name(),
+                own.onlyThese()));
     }
 
     @Override

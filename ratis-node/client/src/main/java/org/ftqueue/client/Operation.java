@@ -40,7 +40,7 @@ final class Operation {
     }
 
     /**
-     * @param commandBytes how long the command is, if it is to get a number
+     * @param commandBytes how long the command is; 0 if it is none
      * @param frame        what to send, given the correlation; asked anew for each attempt
      */
     Operation(int commandBytes, LongFunction<ClientFrame> frame, long deadlineNanos) {

@@ -3,7 +3,6 @@ package org.ftqueue.client;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.ftqueue.api.QueueRef;
 
 /**
  * What a handler needs beyond the API if its work runs in another process, which it cannot interrupt. For FTQueue's own libraries, not for
@@ -11,6 +10,14 @@ import org.ftqueue.api.QueueRef;
  */
 public final class RemoteWork {
     private RemoteWork() {}
+
+    /** A handler whose jobs cannot kill the worker, so an expired lease makes none of them run alone. */
+    public interface Handler extends WorkHandler {
+        /** Returns how often a process that the jobs share has gone down during this job. After two times it runs alone. Must not block. */
+        default int crashes(WorkItem item) {
+            return 0;
+        }
+    }
 
     /** The likely cause of a failure, which decides whether it uses up a delivery. */
     public enum Blame {
@@ -62,11 +69,6 @@ public final class RemoteWork {
         public String toString() {
             return String.valueOf(getMessage());
         }
-    }
-
-    /** Names the queue to which every job pushes, so that the worker runs no further jobs while that queue refuses their results. */
-    public static void setCommonTarget(Worker worker, QueueRef target) {
-        worker.setCommonTarget(target);
     }
 
     /** As {@link WorkItem#checkpoint}, for one or more values that are stored all or none. */

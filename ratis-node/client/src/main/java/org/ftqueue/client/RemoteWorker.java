@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.util.concurrent.Executor;
+import org.ftqueue.api.QueueRef;
 
 /**
  * Starts and throttles a worker whose handler does {@link RemoteWork}. A change takes effect before the end of any handler that still runs.
@@ -20,18 +21,36 @@ public final class RemoteWorker {
     private final Executor thread;
 
     /** Takes no item before {@link #start}. */
-    public RemoteWorker(FtqClient client, WorkOptions options, WorkHandler handler, WorkListener listener) {
-        WorkHandler remote = item -> {
-            item.run().setPolicy(POLICY);
-            handler.handle(item);
+    public RemoteWorker(FtqClient client, WorkOptions options, RemoteWork.Handler handler, WorkListener listener) {
+        WorkHandler remote = new RemoteWork.Handler() {
+            @Override
+            public void handle(WorkItem item) throws Exception {
+                item.run().setPolicy(POLICY);
+                handler.handle(item);
+            }
+
+            @Override
+            public int crashes(WorkItem item) {
+                return handler.crashes(item);
+            }
         };
         this.loop = client.newLoop(options, remote, listener);
         this.thread = loop.client().dispatcher().thread();
     }
 
+    /** Names the queue to which every job pushes, so that the worker runs no further jobs while that queue refuses their results. */
+    public static void setCommonTarget(Worker worker, QueueRef target) {
+        worker.setCommonTarget(target);
+    }
+
     /** Begins to take items. Call it once. */
     public Worker start() {
         return new Worker(loop);
+    }
+
+    /** Returns whether this job runs alone, and has done so since its start. */
+    public boolean isAlone(WorkItem item) {
+        return loop.loneRuns().isAlone(item);
     }
 
     /** Stops or resumes taking items. */

@@ -62,8 +62,10 @@ record Requests(Dispatcher dispatcher) {
 
     CompletableFuture<Answer> ask(Machine machine, RequestId id, byte[] command) {
         Envelope envelope = Envelope.command(machine, id, 0, command);
-        Operation operation =
-                new Operation(correlation -> new ClientFrame.Submit(correlation, envelope), dispatcher.deadlineNanos());
+        Operation operation = new Operation(
+                command.length,
+                correlation -> new ClientFrame.Submit(correlation, envelope),
+                dispatcher.deadlineNanos());
         operation.assignId(id);
         dispatcher.unnumbered(operation);
         return operation.future();

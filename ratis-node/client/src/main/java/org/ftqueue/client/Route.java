@@ -102,6 +102,11 @@ interface Route {
         return true;
     }
 
+    /** Returns the options for a second connection to the same cluster; empty if no request waits for a turn on this route. */
+    default Optional<ClientOptions> optionsOfASecond(ClientOptions own) {
+        return Optional.empty();
+    }
+
     /** Notes the cluster's level from an answer of the connected node. */
     default void heardOf(Level level) {}
 

@@ -23,6 +23,16 @@ final class RunRules {
     /** No limit on deliveries ends the returns of a job that goes back uncounted, so its backoff is never shorter. */
     private static final long SHORTEST_UNCOUNTED_MILLIS = 1_000;
 
+    private static final int CRASHES_UNTIL_ALONE = 2;
+    private static final long FIRST_ALONE_MILLIS = 60_000;
+
+    /** The jobs that still run may wait for the suspect. So it starts beside them after so many returns; each crash doubles that. */
+    private static final long FIRST_MOST_RETURNS = 3;
+
+    /** Other jobs get so many times as long as a suspect has held them up. */
+    private static final int OTHERS_SHARE = 4;
+
+    private static final Doubling WAIT_TO_BE_ALONE = new Doubling(5_000, 40_000);
     private static final Doubling AFTER_A_WAIT = new Doubling(5_000, 600_000);
     private static final Doubling OVERSIZED = new Doubling(60_000, 86_400_000);
 
@@ -41,7 +51,12 @@ final class RunRules {
         /** The acknowledgement lacks space or a right. */
         BLOCKED,
         BLOCKED_CHECKPOINT,
-        FULL_GROUP
+        FULL_GROUP,
+        /**
+         * The job must run alone and has not started, since its process holds other jobs. Of its {@link Deliveries}, all counted ones
+         * before this are crashes, and the uncounted ones are its returns for this cause.
+         */
+        NOT_ALONE
     }
 
     /** How far a worker is on its way out. It only moves forward. */
@@ -60,7 +75,9 @@ final class RunRules {
         /** Without using up a delivery. */
         GIVE_BACK,
         COUNT,
-        REJECT
+        REJECT,
+        /** Start the handler although other jobs run. No other suspect waits during the delay. */
+        START
     }
 
     record Decision(Action action, long delayMillis) {}
@@ -112,7 +129,27 @@ final class RunRules {
                 waitAtMost(limit(CHECKPOINT_WAIT_MILLIS, wait.runMillis, wait), worker, job, wait);
             case FULL_GROUP ->
                 waitAtMost(limit(GROUP_WAIT_MILLIS, wait.runMillis / RUN_TIME_DIVISOR, wait), worker, job, wait);
+            case NOT_ALONE -> stops ? forAnotherWorker : waitToBeAlone(job, wait);
         };
+    }
+
+    /** Returns how long a job runs alone at most, after so many possible crashes of its process; 0 if it runs beside others. */
+    static long aloneMillis(int crashes) {
+        return crashes < CRASHES_UNTIL_ALONE ? 0 : FIRST_ALONE_MILLIS << doublings(crashes);
+    }
+
+    private static int doublings(int crashes) {
+        return Math.min(crashes - CRASHES_UNTIL_ALONE, Short.SIZE);
+    }
+
+    private static Decision waitToBeAlone(Deliveries job, Wait wait) {
+        long limitMillis = WAIT_TO_BE_ALONE.of(job);
+        if (!wait.futile && wait.waitedMillis < limitMillis) {
+            return new Decision(Action.WAIT, limitMillis - wait.waitedMillis);
+        }
+        return new Decision(
+                job.uncounted < FIRST_MOST_RETURNS << doublings(job.counted - 1) ? Action.GIVE_BACK : Action.START,
+                Math.max(FIRST_ALONE_MILLIS, OTHERS_SHARE * limitMillis));
     }
 
     /**

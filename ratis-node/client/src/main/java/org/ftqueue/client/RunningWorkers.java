@@ -40,7 +40,10 @@ public final class RunningWorkers {
 
     /** A {@link WorkLoop.Maker} whose workers are known here until they end. */
     static WorkLoop make(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener) {
-        WorkLoop worker = WorkLoop.onOwnThreads(client, options, handler, listener);
+        ProcessTurns process = handler instanceof RemoteWork.Handler remote
+                ? new ProcessTurns(remote::crashes)
+                : ProcessTurns.OF_THIS_JVM;
+        WorkLoop worker = WorkLoop.onOwnThreads(client, options, handler, listener, process);
         CLIENTS.values().removeIf(each -> each.dispatcher().isClosed());
         CLIENTS.put(worker, client);
         var unused = worker.over().thenRun(() -> {

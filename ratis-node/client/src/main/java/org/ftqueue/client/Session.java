@@ -101,6 +101,11 @@ final class Session {
         return !unsent.isEmpty();
     }
 
+    /** Returns whether a further command would wait for a place in the window. */
+    boolean isFull() {
+        return outstanding.size() + unsent.size() >= window.size();
+    }
+
     int unsentCount() {
         return unsent.size();
     }

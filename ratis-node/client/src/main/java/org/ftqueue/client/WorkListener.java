@@ -84,8 +84,8 @@ public interface WorkListener {
     }
 
     /**
-     * Jobs stay in their queue against the worker's intent: a rejected job cannot become a dead letter, the cluster's level is too low, or a
-     * worker with {@link WorkOptions#untilEmpty} ends although jobs wait in a paused queue or group.
+     * Jobs stay in their queue against the worker's intent: a rejected job cannot become a dead letter, the cluster's level is too low, a
+     * job that may have killed its worker runs alone, or a worker with {@link WorkOptions#untilEmpty} ends although jobs wait in a paused queue or group.
      *
      * @param why the cause and the remedy, in one line
      */

@@ -52,6 +52,7 @@ final class WorkLoop {
     private final WorkerFaults faults;
     private final WaitingResults waiting;
     private final WorkThrottle throttle;
+    private final LoneRuns loneRuns;
     private final Excuses excuses = new Excuses();
     private final DeploymentFaults deployment = new DeploymentFaults();
     private final FullGroups fullGroups = new FullGroups();
@@ -95,6 +96,7 @@ final class WorkLoop {
     /**
      * @param handlers run the handlers; as many at once as the options say
      * @param events   runs the listener, one call after the other
+     * @param process  that in which the jobs run
      */
     WorkLoop(
             Requests client,
@@ -103,7 +105,8 @@ final class WorkLoop {
             WorkListener listener,
             Executor handlers,
             Executor events,
-            Randomness jitter) {
+            Randomness jitter,
+            ProcessTurns process) {
         this.client = client;
         this.thread = client.dispatcher().thread();
         this.options = options;
@@ -119,6 +122,7 @@ final class WorkLoop {
         this.waiting =
                 new WaitingResults(options, (why, forSpace) -> tell(hearing -> hearing.queueHeldBack(why, forSpace)));
         this.throttle = new WorkThrottle(thread, options.parallel());
+        this.loneRuns = new LoneRuns(this, thread, process, handlers);
         this.left = options.count();
     }
 
@@ -128,7 +132,8 @@ final class WorkLoop {
         WorkLoop make(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener);
     }
 
-    static WorkLoop onOwnThreads(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener) {
+    static WorkLoop onOwnThreads(
+            Requests client, WorkOptions options, WorkHandler handler, WorkListener listener, ProcessTurns process) {
         return new WorkLoop(
                 client,
                 options,
@@ -136,7 +141,8 @@ final class WorkLoop {
                 listener,
                 ClientThreads.whileNeeded("ftq-work", options.parallel()),
                 ClientThreads.whileNeeded("ftq-work-events", 1),
-                Randomness.system());
+                Randomness.system(),
+                process);
     }
 
     WorkThrottle throttle() {
@@ -159,13 +165,18 @@ final class WorkLoop {
     }
 
     void start() {
-        throttle.whenChanged(() -> {
-            if (!over.isDone()) {
-                next();
-            }
-        });
+        throttle.whenChanged(this::slotsChanged);
+        if (!over.isDone()) {
+            loneRuns.join();
+        }
         CertificateExpiry.watch(this, client.dispatcher());
         next();
+    }
+
+    void slotsChanged() {
+        if (!over.isDone()) {
+            next();
+        }
     }
 
     /** Takes nothing any more. */
@@ -176,6 +187,7 @@ final class WorkLoop {
         }
         left = 0;
         faults.release();
+        loneRuns.decide();
         List.copyOf(held).forEach(HeldItem::failIfExiting);
         if (wait != null) {
             wait.cancel();
@@ -218,6 +230,10 @@ final class WorkLoop {
     // ---- taking
 
     private void next() {
+        if (loneRuns.stopsTakes() && (disconnected || !taking && exchanging == 0 && late == 0)) {
+            loneRuns.reportIfIdle(
+                    suspect -> held.stream().allMatch(each -> each.equals(suspect) || stuck.contains(each)));
+        }
         if (left == 0) {
             if (faults.suspects() > 0 && isIdle()) {
                 fail(faults.last());
@@ -234,7 +250,7 @@ final class WorkLoop {
     }
 
     private int free() {
-        return throttle.slots() - running - exchanging;
+        return (loneRuns.stopsTakes() ? 0 : throttle.slots()) - running - exchanging;
     }
 
     private List<QueueRef> openQueues() {
@@ -254,7 +270,7 @@ final class WorkLoop {
         taking = true;
         boolean last = mustNotWait();
         List<QueueRef> open = openQueues();
-        awaited = (int) Math.min(left - exchanging, free());
+        awaited = (int) Math.min(left - exchanging, Math.min(free(), loneRuns.mostInATake()));
         QueueCommand.TakeItems take = requests.take(awaited, open);
         wait = new ItemWait(client, take, open, ANY_TIME, client.dispatcher().nowNanos());
         wait.whenStalled(this::stalled);
@@ -335,13 +351,35 @@ final class WorkLoop {
             return;
         }
         takes++;
-        for (WorkItem each : items) {
-            left--;
-            running++;
-            HeldItem item = new HeldItem(this, thread, each, takes);
-            held.add(item);
-            item.start(handlers);
+        Optional<WorkItem> suspect = loneRuns.suspectAmong(items);
+        if (suspect.isPresent()) {
+            beginAlone(suspect.get(), items);
+            return;
         }
+        for (WorkItem each : items) {
+            hold(new HeldItem(this, thread, each, takes)).start(handlers);
+        }
+    }
+
+    /** Gives back the other items of the take, and also the suspect if another one has the turn. */
+    private void beginAlone(WorkItem suspect, List<WorkItem> items) {
+        HeldItem item = new HeldItem(this, thread, suspect, takes);
+        boolean hasTurn = loneRuns.beginTurn(item);
+        emptiedAt = Optional.empty();
+        endAfter(requests.returnUntouched(
+                items.stream().filter(each -> !hasTurn || !each.equals(suspect)).toList()));
+        if (hasTurn) {
+            hold(item);
+            loneRuns.decide();
+        }
+    }
+
+    private HeldItem hold(HeldItem item) {
+        left--;
+        running++;
+        held.add(item);
+        item.keepLease();
+        return item;
     }
 
     // ---- for the items
@@ -381,6 +419,10 @@ final class WorkLoop {
 
     Excuses excuses() {
         return excuses;
+    }
+
+    LoneRuns loneRuns() {
+        return loneRuns;
     }
 
     FullGroups fullGroups() {
@@ -436,6 +478,8 @@ final class WorkLoop {
     /** The handler runs long after its timeout. The worker goes on waiting for it, since a late result counts. */
     void stuck(HeldItem item) {
         stuck.add(item);
+        loneRuns.endTurn(item);
+        thread.execute(this::slotsChanged);
         int count = stuck.size();
         events.execute(() -> LoggedWork.stuck(item.item(), count, options.parallel()));
     }
@@ -513,6 +557,7 @@ final class WorkLoop {
     /** The handler has ended, so another one can begin. */
     void handled(HeldItem item, boolean told) {
         running--;
+        loneRuns.endTurn(item);
         stuck.remove(item);
         if (told) {
             held.remove(item);
@@ -552,6 +597,7 @@ final class WorkLoop {
 
     private void end() {
         holds.end();
+        loneRuns.leave();
         if (!over.complete(null)) {
             return;
         }

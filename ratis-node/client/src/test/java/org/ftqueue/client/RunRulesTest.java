@@ -56,6 +56,14 @@ class RunRulesTest {
     }
 
     @Test
+    void crashesGiveTheTimeAlone() throws IOException {
+        assertThat(rows(2))
+                .isNotEmpty()
+                .allSatisfy(row -> assertThat(RunRules.aloneMillis(Integer.parseInt(row[0])))
+                        .isEqualTo(Long.parseLong(row[1])));
+    }
+
+    @Test
     void eachRefusalGetsItsCause() throws IOException {
         QueueCommand request = new QueueCommand.Acknowledge(new Lease(1, 1, 1));
         assertThat(rows(3)).isNotEmpty().allSatisfy(row -> {

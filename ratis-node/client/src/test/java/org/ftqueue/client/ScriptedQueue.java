@@ -20,6 +20,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.RejectionDetail.Obstacle;
@@ -211,12 +212,18 @@ public final class ScriptedQueue implements AutoCloseable {
     }
 
     /** Each request comes a second after the one before; an earlier failure was before all of them. */
-    private byte[] item(int number, String body, int counted, int uncounted, String checkpoint) {
+    private byte[] item(int number, String body, int counted, int uncounted, String detail) {
+        boolean expired = detail.equals("expired");
+        String checkpoint = expired ? "" : detail;
         Label queue = Label.of("jobs");
         byte[] failure = counted + uncounted == 1
                 ? new byte[0]
                 : ItemCodec.failure(
-                        1_500, queue, counted - 1, Item.of("earlier"), ItemCodec.holder(1_000, "", "other"));
+                        1_500,
+                        queue,
+                        counted - 1,
+                        Item.of(expired ? QueuedItem.Failure.LEASE_EXPIRED : "earlier"),
+                        ItemCodec.holder(1_000, "", "other"));
         WireWriter reply = new WireWriter().u16(1);
         reply.u32(1).u64(number).u32(counted + uncounted); // lease
         byte[] holder = ItemCodec.holder(1_000L * (1 + seen.size()), "", "this");

@@ -55,9 +55,10 @@ public final class SteppedWorkers {
         };
         if (options.untilEmpty()) {
             // Its caller waits for its end.
-            return WorkLoop.onOwnThreads(owner, options, handler, listener);
+            return WorkLoop.onOwnThreads(owner, options, handler, listener, ProcessTurns.none());
         }
-        WorkLoop loop = new WorkLoop(owner, options, handler, listener, tasks, events, Randomness.seeded(1));
+        WorkLoop loop = new WorkLoop(
+                owner, options, handler, listener, tasks, events, Randomness.seeded(1), ProcessTurns.none());
         owner.dispatcher().thread().execute(() -> loop.throttle().setPaused(true));
         loops.add(loop);
         return loop;

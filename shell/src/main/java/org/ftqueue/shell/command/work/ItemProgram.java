@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.PermanentFailureException;
-import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.shell.environment.Failures;
@@ -22,7 +22,7 @@ import org.ftqueue.shell.environment.RunSocket;
  * @param rejectOn the exit codes that make a dead letter at once
  */
 record ItemProgram(Program program, OutputUse use, Set<Integer> rejectOn, WorkReport report, StopSignals signals)
-        implements WorkHandler {
+        implements RemoteWork.Handler {
 
     /**
      * A supervisor may signal the worker and its programs together. So a failure waits this long for the worker's own signal, after

@@ -14,7 +14,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.RemoteWork;
+import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
@@ -340,7 +340,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
 
     private ExitCode awaitEnd(Worker worker, WorkReport report, StopSignals signals) throws InterruptedException {
         try (worker) {
-            outputUse().to().ifPresent(target -> RemoteWork.setCommonTarget(worker, target));
+            outputUse().to().ifPresent(target -> RemoteWorker.setCommonTarget(worker, target));
             signals.obey(
                     () -> {
                         Optional.ofNullable(grace).ifPresentOrElse(worker::stop, worker::stop);

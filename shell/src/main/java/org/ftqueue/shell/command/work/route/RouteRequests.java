@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.RemoteWork.AttemptFailure;
 import org.ftqueue.client.RemoteWork.Blame;
@@ -25,15 +28,22 @@ final class RouteRequests implements AutoCloseable {
     /** So long after the application's return, only other jobs run. A job that crashes it would otherwise be first each time. */
     private static final Duration HEAD_START = Duration.ofSeconds(5);
 
+    private static final int BODY_BUDGET_BYTES = 16 << 20;
+
     private final RouteClient client;
     private final RouteAddress address;
     private final Availability availability;
     private final RouteHost host;
     private final Duration limit;
-    private final RequestTurns turns = new RequestTurns();
+    private final Crashes crashes = new Crashes();
+
+    /** The memory that the bodies of the open requests share. */
+    private final Semaphore bodies = new Semaphore(BODY_BUDGET_BYTES, true);
+
     private final Capacity capacity;
     private final Thread capacityProbes;
     private volatile Consumer<WorkItem> pace = item -> {};
+    private volatile Predicate<WorkItem> isAlone = item -> false;
 
     RouteRequests(
             RouteClient client, RouteAddress address, Availability availability, RouteHost host, WorkOptions options) {
@@ -49,8 +59,14 @@ final class RouteRequests implements AutoCloseable {
     /** Sets the slots of this worker and paces its queues from now on. Call it once, before the worker starts. */
     void control(RemoteWorker worker) {
         pace = worker::paceAfterRefusal;
+        isAlone = worker::isAlone;
         capacity.control(worker::setSlots);
         capacityProbes.start();
+    }
+
+    /** Returns how often the application has gone down during requests of this job. */
+    int crashes(WorkItem item) {
+        return crashes.of(item);
     }
 
     /**
@@ -59,7 +75,7 @@ final class RouteRequests implements AutoCloseable {
      * @throws InterruptedException only if nothing was sent
      */
     RouteAnswer post(WorkItem item) throws AttemptFailure, InterruptedException {
-        if (turns.crashedAlone(item) && availability.wasAwaySince(System.nanoTime() - HEAD_START.toNanos())) {
+        if (crashes.crashedAlone(item) && availability.wasAwaySince(System.nanoTime() - HEAD_START.toNanos())) {
             throw new AttemptFailure(
                     "it may have crashed the application, so other jobs run first",
                     Blame.NOBODY,
@@ -68,8 +84,16 @@ final class RouteRequests implements AutoCloseable {
         }
         Exchange exchange;
         long startNanos;
-        boolean alone;
-        try (RequestTurns.Turn turn = turns.await(item)) {
+        int bytes = item.bytes().length + 1;
+        // Only the form with a timeout is fair.
+        boolean waited = !bodies.tryAcquire(bytes, 0, TimeUnit.SECONDS);
+        if (waited) {
+            bodies.acquire(bytes);
+        }
+        try {
+            if (waited) {
+                RemoteWork.restartTimeout(item);
+            }
             boolean waits = !capacity.tryEnter();
             if (waits) {
                 capacity.enter();
@@ -81,17 +105,18 @@ final class RouteRequests implements AutoCloseable {
                 if (item.wasInterrupted()) {
                     throw new InterruptedException();
                 }
-                alone = turn.isAlone();
                 startNanos = System.nanoTime();
                 exchange = send(item);
             } finally {
                 capacity.leave();
             }
+        } finally {
+            bodies.release(bytes);
         }
         if (exchange.answer().isEmpty()) {
-            throw failure(item, exchange, startNanos, alone);
+            throw failure(item, exchange, startNanos, isAlone.test(item));
         }
-        turns.clear(item);
+        crashes.clear(item);
         availability.answered();
         return exchange.answer().get();
     }
@@ -133,7 +158,7 @@ final class RouteRequests implements AutoCloseable {
         // No probe can change what becomes of a job after a 429.
         boolean away = kind != Exchange.Kind.BUSY && isAway(item, startNanos);
         if (away && (kind == Exchange.Kind.BAD_GATEWAY || exchange.keeps() != Keeps.NOTHING)) {
-            turns.suspect(item);
+            crashes.add(item);
         }
         Blame blame = switch (kind) {
             case UNSENT, BUSY -> Blame.NOBODY;

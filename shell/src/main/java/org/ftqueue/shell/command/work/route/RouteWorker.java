@@ -62,8 +62,19 @@ public final class RouteWorker implements AutoCloseable {
 
     /** Begins to take jobs, after {@link #awaitApplication}. Close the worker before this. */
     public Worker start(FtqClient client, WorkListener listener) {
+        RemoteWork.Handler handler = new RemoteWork.Handler() {
+            @Override
+            public void handle(WorkItem item) throws AttemptFailure {
+                RouteWorker.this.handle(item);
+            }
+
+            @Override
+            public int crashes(WorkItem item) {
+                return requests.crashes(item);
+            }
+        };
         RemoteWorker worker = new RemoteWorker(
-                client, options.withLimit(options.limit().plus(RouteRequests.MARGIN)), this::handle, listener);
+                client, options.withLimit(options.limit().plus(RouteRequests.MARGIN)), handler, listener);
         availability.control(worker);
         requests.control(worker);
         return worker.start();
