@@ -74,6 +74,7 @@ public record HaltReport(BrokenState broken) {
     private static String subject(Timer timer) {
         return switch (timer) {
             case UNREADY -> "leases and delays";
+            case DELAY -> "delayed jobs";
             case TIME_OF_DAY -> "dated jobs";
             case EXPIRY -> "times to live";
             case KEY -> "push keys";

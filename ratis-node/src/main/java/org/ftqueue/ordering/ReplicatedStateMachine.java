@@ -33,6 +33,9 @@ public interface ReplicatedStateMachine extends StateMemory {
     /** Returns whether all replicas can read entries that have a time of day. Never blocks; once true, it stays true. */
     boolean takesTimeOfDay();
 
+    /** Returns whether replicas take a step of the time of day between two entries for an outage. Never blocks. */
+    boolean countsOutages();
+
     /** Whether time must go on without requests, because a lease or session is running. */
     boolean needsTime();
 

@@ -255,6 +255,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public boolean countsOutages() {
+        return level.isPresent() && LevelRule.OUTAGES_COUNT.appliesAt(level.get());
+    }
+
+    @Override
     public synchronized boolean needsTime() {
         return host.needsTime();
     }
@@ -472,12 +477,12 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     /** Returns the access keys, for a replica that no engine drives. */
     public synchronized List<KeyInfo> restoredKeys() {
-        return host.access().keys(host.stampNanos());
+        return host.access().keys(host.elapsedNanos());
     }
 
     /** Executes a command of access control without a log entry, for a replica that no engine drives. */
     public synchronized Outcome changeRestoredAccess(Identity caller, byte[] command) {
-        return host.access().apply(Position.NONE, host.stampNanos(), Optional.of(caller), command);
+        return host.access().apply(Position.NONE, host.elapsedNanos(), Optional.of(caller), command);
     }
 
     /**
@@ -518,7 +523,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             throw new RejectedException(Reason.BUSY, BEHIND);
         }
         synchronized (this) {
-            return host.access().holder(host.stampNanos(), keyId, hash);
+            return host.access().holder(host.elapsedNanos(), keyId, hash);
         }
     }
 

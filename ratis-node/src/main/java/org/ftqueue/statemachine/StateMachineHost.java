@@ -102,11 +102,12 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             throw new IllegalStateException("entry " + entry.index() + " is delivered after " + index);
         }
         index = entry.index();
-        long beforeNanos = stampNanos;
+        long elapsedBeforeNanos = elapsedNanos();
         stampNanos = Math.max(stampNanos, entry.stampNanos());
         sessions.expire(stampNanos);
         queues.entryBegins(index / ERA, entry.crc(), entry.dayMillis());
-        access.entryBegins(beforeNanos, stampNanos, level);
+        queues.countOutage(stampNanos, entry.dayMillis());
+        access.entryBegins(stampNanos, elapsedBeforeNanos, elapsedNanos(), level);
         queues.timePasses(stampNanos, access::excusedBeforeNanos);
         queues.runTasks(this::rightsOf);
         chat.timePasses(stampNanos);
@@ -257,7 +258,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                                 ? sessionAdmin(at, caller).list(request)
                                 : isUnknownAtThisLevel(request)
                                         ? access.unknownRequest(at, caller, request)
-                                        : access.read(at, stampNanos, caller, query));
+                                        : access.read(at, elapsedNanos(), caller, query));
             }
         };
     }
@@ -283,7 +284,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                         ? sessionAdmin(at, request.caller()).close(request)
                         : isUnknownAtThisLevel(request)
                                 ? access.unknownRequest(at, request.caller(), request)
-                                : access.apply(at, stampNanos, request.caller(), command);
+                                : access.apply(at, elapsedNanos(), request.caller(), command);
         };
     }
 
@@ -421,7 +422,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     /** Null unless the caller has shown an access key that is not good any more. */
     Outcome keyRefusal(Position at, Optional<Identity> caller) {
-        return access.keyRefusal(at, stampNanos, caller);
+        return access.keyRefusal(at, elapsedNanos(), caller);
     }
 
     /** The id of the cluster, once it is founded. */
@@ -447,6 +448,16 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         return stampNanos;
     }
 
+    /** Returns the time by which access keys expire. */
+    long elapsedNanos() {
+        return queues.elapsedNanos(stampNanos);
+    }
+
+    @Override
+    public boolean countsOutages() {
+        return LevelRule.OUTAGES_COUNT.appliesAt(level);
+    }
+
     @Override
     public long dayMillis() {
         return queues.dayMillis();
@@ -464,7 +475,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public boolean needsExactTime() {
-        return queues.needsTime() || chat.loginCount() > 0 || access.needsTime(stampNanos);
+        return queues.needsTime() || chat.loginCount() > 0 || access.needsTime(elapsedNanos());
     }
 
     @Override

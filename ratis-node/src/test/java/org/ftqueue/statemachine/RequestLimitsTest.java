@@ -66,6 +66,7 @@ class RequestLimitsTest {
     @Test
     void anAccessOrSessionRequestThatEndsEarlyIsMalformed() {
         SessionId session = cluster.rig.open();
+        cluster.deliver();
         long number = 0;
         for (AccessCommand command :
                 List.of(grant("ann", Right.PUSH, "q"), new AccessCommand.CloseSessions(List.of(session), 0))) {

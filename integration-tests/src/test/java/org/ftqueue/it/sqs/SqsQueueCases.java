@@ -59,8 +59,8 @@ abstract class SqsQueueCases {
                 "5",
                 "MessageRetentionPeriod",
                 "600",
-                "KmsMasterKeyId",
-                "alias/key",
+                "KmsDataKeyReusePeriodSeconds",
+                "300",
                 "Policy",
                 "{\"Id\":\"p\"}");
         SqsTestQueue queue = SqsTestQueue.create(sqs(), SqsTestQueue.newName(), attributes);
@@ -74,7 +74,7 @@ abstract class SqsQueueCases {
 
         assertThat(queue.attributes())
                 .containsEntry("DelaySeconds", "6")
-                .containsKey("KmsMasterKeyId")
+                .containsKey("KmsDataKeyReusePeriodSeconds")
                 .doesNotContainKey("Policy");
         assertError(
                 QueueNameExistsException.class,

@@ -68,7 +68,7 @@ class SqsSdkIT {
     @Test
     void theDoctorNamesAQueueWhosePolicyHasNoEffect(@TempDir Path home) {
         String name = "0-" + SqsTestQueue.newName();
-        sqs.createQueue(r -> r.queueName(name).attributesWithStrings(Map.of("KmsMasterKeyId", "alias/jobs")));
+        sqs.createQueue(r -> r.queueName(name).attributesWithStrings(Map.of("Policy", "{\"Id\":\"p\"}")));
         InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home)
                 .with("FTQ_CONNECT", NodeAddress.join(SCENARIO.cluster().addresses())));
 

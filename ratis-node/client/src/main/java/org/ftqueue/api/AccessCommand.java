@@ -68,7 +68,7 @@ public sealed interface AccessCommand {
      * @param name           of the client
      * @param hash           SHA-256 of the key, in hexadecimal: the key itself is for its holder only
      * @param madeMillis     since 1970, by the clock of whoever makes it; for people
-     * @param lifetimeMillis how long it is good, in replicated time; 0 for ever
+     * @param lifetimeMillis how long it is valid, outages included; 0 for ever
      */
     record AddKey(String id, String name, String hash, long madeMillis, long lifetimeMillis) implements AccessCommand {
         /** A hundred years. */

@@ -62,6 +62,14 @@ public final class EntryBatcher {
         default long dayMillis() {
             return 0;
         }
+
+        /** Returns whether the last {@link #dayMillis} was 0 because the clock was set. That lasts until such an entry is submitted. */
+        default boolean clockWasSet() {
+            return false;
+        }
+
+        /** Tells the time of day of an entry that goes to the log; 0 if it has none. */
+        default void submitted(long dayMillis) {}
     }
 
     /** @param lazy how many of its requests are of idle workers, who do not ask again at once */
@@ -204,7 +212,7 @@ public final class EntryBatcher {
     public void addEmpty() {
         if (sendRequests.compareAndSet(0, 1)) {
             submitter.execute(() -> {
-                builder.start(times.stampNanos(), times.dayMillis());
+                startEntry();
                 submit(List.of(), new EntryLoad(false, false), () -> {});
                 sendWhileRoom();
             });
@@ -358,7 +366,7 @@ public final class EntryBatcher {
         }
         EntryAdmission entry = admission.begin();
         reads.begin();
-        builder.start(times.stampNanos(), times.dayMillis());
+        startEntry();
         // A request is counted after it was added, so the count is below 0 if it was taken in between.
         List<Consumer<Outcome>> answers = new ArrayList<>(Math.max(0, waitingCount.get()));
         int taken = 0;
@@ -410,7 +418,8 @@ public final class EntryBatcher {
         waitingBytes.addAndGet(-takenBytes);
         if (!answers.isEmpty()) {
             // Requests may have arrived since the entry began; a lease must not start before its take.
-            builder.setTimes(times.stampNanos(), times.dayMillis());
+            long dayMillis = times.dayMillis();
+            builder.setTimes(times.stampNanos(), dayMillis);
             Runnable reserved = reads.reserve();
             submit(answers, load, () -> {
                 entry.release();
@@ -418,6 +427,18 @@ public final class EntryBatcher {
             });
         }
         return taken > 0;
+    }
+
+    /** Reads the time of day first. In the other order, a pause between the two would look like an outage that has not happened. */
+    private void startEntry() {
+        long dayMillis = times.dayMillis();
+        if (times.clockWasSet()) {
+            // An entry of its own, so that no request sees the time of day from before.
+            builder.start(times.stampNanos());
+            submit(List.of(), new EntryLoad(false, false), () -> {});
+            dayMillis = times.dayMillis();
+        }
+        builder.start(times.stampNanos(), dayMillis);
     }
 
     /** Begins an express entry or an ordinary one; returns null if there is room only for the first, and it is not its turn. */
@@ -462,8 +483,9 @@ public final class EntryBatcher {
     private void submit(List<Consumer<Outcome>> answers, EntryLoad load, Runnable finished) {
         inFlight.addAndGet(answers.isEmpty() ? 0 : 1);
         overtaking.sent(load.isExpress(), load.heavyBytes());
-        Batch batch =
-                new Batch(lastCallId.incrementAndGet(), builder.finish(), answers, reads::roomBytes, shedder.clock());
+        LogEntryCodec.Encoded encoded = builder.finish();
+        times.submitted(encoded.entry().dayMillis());
+        Batch batch = new Batch(lastCallId.incrementAndGet(), encoded, answers, reads::roomBytes, shedder.clock());
         inFlightBytes.addAndGet(batch.bytes().length);
         int lazyCount = 0;
         for (Consumer<Outcome> answer : answers) {

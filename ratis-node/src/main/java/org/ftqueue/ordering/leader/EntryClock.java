@@ -38,6 +38,11 @@ public final class EntryClock {
         }
     }
 
+    /** Returns the last term in which this node has led. */
+    synchronized long term() {
+        return term;
+    }
+
     /** The stamp of the next entry, in nanoseconds of replicated time. */
     synchronized long next() {
         long now = clock.monotonicNanos();

@@ -122,11 +122,11 @@ public final class AccessStateMachine {
     }
 
     /** Null unless the caller has shown an access key that is not good any more. Also while access control is off. */
-    public Outcome keyRefusal(Position at, long stampNanos, Optional<Identity> caller) {
+    public Outcome keyRefusal(Position at, long elapsedNanos, Optional<Identity> caller) {
         if (caller.isEmpty() || caller.get().key().isEmpty()) {
             return null;
         }
-        String fault = keys.fault(stampNanos, caller.get().key());
+        String fault = keys.fault(elapsedNanos, caller.get().key());
         return fault == null ? null : Outcome.rejected(at, Reason.ACCESS_DENIED, fault);
     }
 
@@ -135,27 +135,28 @@ public final class AccessStateMachine {
      *
      * @throws RejectedException if it is good for nothing, and says why
      */
-    public Identity holder(long stampNanos, String keyId, String hash) {
-        return keys.holder(stampNanos, keyId, hash).orElseThrow(() -> {
-            String fault = keys.fault(stampNanos, keyId);
+    public Identity holder(long elapsedNanos, String keyId, String hash) {
+        return keys.holder(elapsedNanos, keyId, hash).orElseThrow(() -> {
+            String fault = keys.fault(elapsedNanos, keyId);
             return new RejectedException(
                     Reason.ACCESS_DENIED, fault == null ? "access key " + keyId + " has another secret" : fault);
         });
     }
 
     /** Whether time has to go on because a key will end. */
-    public boolean needsTime(long stampNanos) {
-        return keys.needsTime(stampNanos);
+    public boolean needsTime(long elapsedNanos) {
+        return keys.needsTime(elapsedNanos);
     }
 
     /**
      * Must be called for each entry, before leases expire.
      *
-     * @param fromNanos replicated time of the entry before
-     * @param toNanos   replicated time of this entry
+     * @param stampNanos replicated time of this entry
+     * @param fromNanos  elapsed time of the entry before
+     * @param toNanos    elapsed time of this entry
      */
-    public void entryBegins(long fromNanos, long toNanos, Level level) {
-        lockouts.entryBegins(toNanos, level);
+    public void entryBegins(long stampNanos, long fromNanos, long toNanos, Level level) {
+        lockouts.entryBegins(stampNanos, level);
         keys.forEachExpiring(fromNanos, toNanos, lockouts::add);
     }
 
@@ -170,7 +171,7 @@ public final class AccessStateMachine {
 
     // ---- commands
 
-    public Outcome apply(Position at, long stampNanos, Optional<Identity> caller, byte[] bytes) {
+    public Outcome apply(Position at, long elapsedNanos, Optional<Identity> caller, byte[] bytes) {
         Outcome refusal = permissions(caller).adminRefusal(at);
         if (refusal != null) {
             return refusal;
@@ -188,7 +189,7 @@ public final class AccessStateMachine {
         } else if (command instanceof AccessCommand.Revoke revoke) {
             return revoke(at, revoke);
         } else if (command instanceof AccessCommand.AddKey add) {
-            return keys.add(at, stampNanos, add);
+            return keys.add(at, elapsedNanos, add);
         } else if (command instanceof AccessCommand.RevokeKey revoke) {
             return keys.revoke(at, revoke.id(), lockouts::add);
         } else if (command instanceof AccessCommand.RevokeCertificate revoke) {
@@ -341,12 +342,12 @@ public final class AccessStateMachine {
     // ---- queries
 
     /** Returns all access keys by id, also expired ones. */
-    public List<KeyInfo> keys(long stampNanos) {
-        return keys.list(stampNanos);
+    public List<KeyInfo> keys(long elapsedNanos) {
+        return keys.list(elapsedNanos);
     }
 
     /** All rules for an admin, for others their own; keys and revocations for an admin only. */
-    public Outcome read(Position at, long stampNanos, Optional<Identity> caller, byte[] bytes) {
+    public Outcome read(Position at, long elapsedNanos, Optional<Identity> caller, byte[] bytes) {
         AccessCommand.Query query;
         try {
             query = AccessCodec.decodeQuery(bytes);
@@ -355,7 +356,7 @@ public final class AccessStateMachine {
         }
         if (query instanceof AccessCommand.Query.Keys) {
             Outcome refusal = permissions(caller).adminRefusal(at);
-            return refusal == null ? new Outcome.Applied(at, AccessCodec.keys(keys.list(stampNanos))) : refusal;
+            return refusal == null ? new Outcome.Applied(at, AccessCodec.keys(keys.list(elapsedNanos))) : refusal;
         }
         if (query instanceof AccessCommand.Query.RevokedCertificates) {
             Outcome refusal = permissions(caller).adminRefusal(at);

@@ -48,10 +48,10 @@ final class KeyTable {
     /** Derived: the bytes of heap that all keys take. */
     private long heapBytes;
 
-    /** @param endNanos in replicated time */
+    /** @param endNanos in elapsed time */
     private record Key(String name, String hash, long madeMillis, long endNanos) {
-        boolean hasEnded(long stampNanos) {
-            return endNanos <= stampNanos;
+        boolean hasEnded(long elapsedNanos) {
+            return endNanos <= elapsedNanos;
         }
     }
 
@@ -60,11 +60,11 @@ final class KeyTable {
     }
 
     /** Whether time has to go on because a key will end. */
-    boolean needsTime(long stampNanos) {
-        return lastEndNanos > stampNanos;
+    boolean needsTime(long elapsedNanos) {
+        return lastEndNanos > elapsedNanos;
     }
 
-    /** Reports the names of the keys that expire after the first replicated time, up to the second. */
+    /** Reports the names of the keys that expire after the first elapsed time, up to the second. */
     void forEachExpiring(long fromNanos, long toNanos, Consumer<String> names) {
         if (toNanos < nextEndNanos) {
             return;
@@ -80,18 +80,18 @@ final class KeyTable {
     }
 
     /** Null if the key with this id is good; else why it is not. */
-    String fault(long stampNanos, String id) {
+    String fault(long elapsedNanos, String id) {
         Key key = keys.get(id);
         if (key == null) {
             return "there is no access key " + id + " here: it was revoked, or is for another cluster";
         }
-        return key.hasEnded(stampNanos) ? "access key " + id + " of '" + key.name() + "' has ended" : null;
+        return key.hasEnded(elapsedNanos) ? "access key " + id + " of '" + key.name() + "' has ended" : null;
     }
 
     /** Who holds the key; empty if it is good for nothing, and {@link #fault} says why unless it is a forgery. */
-    Optional<Identity> holder(long stampNanos, String id, String hash) {
+    Optional<Identity> holder(long elapsedNanos, String id, String hash) {
         Key key = keys.get(id);
-        return key == null || key.hasEnded(stampNanos) || !isEqual(key.hash(), hash)
+        return key == null || key.hasEnded(elapsedNanos) || !isEqual(key.hash(), hash)
                 ? Optional.empty()
                 : Optional.of(Identity.withKey(key.name(), id));
     }
@@ -102,14 +102,14 @@ final class KeyTable {
                 one.getBytes(StandardCharsets.US_ASCII), other.getBytes(StandardCharsets.US_ASCII));
     }
 
-    Outcome add(Position at, long stampNanos, AccessCommand.AddKey add) {
+    Outcome add(Position at, long elapsedNanos, AccessCommand.AddKey add) {
         if (keys.containsKey(add.id())) {
             return Outcome.rejected(at, Reason.LIMIT_EXCEEDED, "there is a key " + add.id() + " already; make another");
         }
         TreeMap<String, Key> next = new TreeMap<>(keys);
         if (next.size() >= KeyInfo.MAX_KEYS) {
             Optional<String> over = next.entrySet().stream()
-                    .filter(entry -> entry.getValue().hasEnded(stampNanos))
+                    .filter(entry -> entry.getValue().hasEnded(elapsedNanos))
                     .min(Comparator.comparingLong(entry -> entry.getValue().endNanos()))
                     .map(Map.Entry::getKey);
             if (over.isEmpty()) {
@@ -120,7 +120,8 @@ final class KeyTable {
             }
             next.remove(over.get());
         }
-        long end = add.lifetimeMillis() == 0 ? NEVER : stampNanos + TimeUnit.MILLISECONDS.toNanos(add.lifetimeMillis());
+        long end =
+                add.lifetimeMillis() == 0 ? NEVER : elapsedNanos + TimeUnit.MILLISECONDS.toNanos(add.lifetimeMillis());
         next.put(add.id(), new Key(add.name(), add.hash(), add.madeMillis(), end));
         replace(next);
         return new Outcome.Applied(at, NOTHING);
@@ -151,10 +152,10 @@ final class KeyTable {
     }
 
     /** By id. */
-    List<KeyInfo> list(long stampNanos) {
+    List<KeyInfo> list(long elapsedNanos) {
         List<KeyInfo> all = new ArrayList<>();
         keys.forEach((id, key) -> {
-            long left = TimeUnit.NANOSECONDS.toMillis(key.endNanos() - stampNanos);
+            long left = TimeUnit.NANOSECONDS.toMillis(key.endNanos() - elapsedNanos);
             all.add(new KeyInfo(
                     id,
                     key.name(),

@@ -141,7 +141,13 @@ public enum LevelRule {
     /** A queue with a schedule or with kept jobs is not empty for a destroy. */
     SCHEDULES_AND_KEPT_JOBS_PREVENT_DESTROY(Level.NINTH, "`queue destroy` without `--force`"),
 
-// Level 9: times.
+    // Level 9: times.
+    /** The delay of a push, a time to live and the lifetime of an access key go by elapsed time. Before, they went by replicated time. */
+    OUTAGES_COUNT(Level.NINTH, "an outage, or the age of a restored backup"),
+    /** The retention period counts from when an item first becomes ready. Before, it counted from the item's arrival. */
+    RETENTION_FROM_READY(Level.NINTH, "SQS: the retention period of a delayed job"),
+    /** Writing back the retention period that a queue without one shows changes nothing. Before, it turned deletion on. */
+    SHOWN_RETENTION_STAYS_OFF(Level.NINTH, "SQS: `SetQueueAttributes` with the default retention period"),
 
 // Level 9: pushes and results.
 ;

@@ -12,6 +12,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.SqsAttribute;
 import org.ftqueue.statemachine.queue.items.Deadline;
+import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.Retention;
@@ -38,8 +39,8 @@ public record EndingJobs(Label queue, Fate fate, long count, List<ItemId> exampl
         RETENTION
     }
 
-    /** Returns those of a queue, at this replicated time and time of day. */
-    static Stream<EndingJobs> in(QueueView queue, long nowNanos, long dayNanos) {
+    /** Returns those of a queue, for a cluster that starts with this replicated time, time of day and elapsed time. */
+    static Stream<EndingJobs> in(QueueView queue, long nowNanos, long dayNanos, ElapsedTime elapsed) {
         int most = queue.options().maxDeliveries();
         return Stream.of(
                         tracked(
@@ -54,10 +55,21 @@ public record EndingJobs(Label queue, Fate fate, long count, List<ItemId> exampl
                                 queue,
                                 queue.settings().dropExpired() ? Fate.DROPPED : Fate.EXPIRED,
                                 item -> item.extras().expires()
-                                        ? item.expiresAtNanos() - (item.byTimeOfDay() ? dayNanos : nowNanos)
+                                        ? item.expiresAtNanos() - nowOfExpiry(queue, item, nowNanos, dayNanos, elapsed)
                                         : Deadline.NEVER),
                         retained(queue, nowNanos))
                 .filter(jobs -> jobs.count() > 0);
+    }
+
+    private static long nowOfExpiry(
+            QueueView queue, StoredItem item, long nowNanos, long dayNanos, ElapsedTime elapsed) {
+        if (item.byTimeOfDay()) {
+            return dayNanos;
+        }
+        boolean delayedBelowLevelNine = item.clock() == StoredItem.REPLICATED
+                && item.awaitsDelayOfPush()
+                && queue.tracked().stateOf(item) == ItemState.DELAYED;
+        return delayedBelowLevelNine ? nowNanos : elapsed.nanosAt(nowNanos);
     }
 
     private static EndingJobs tracked(QueueView queue, Fate fate, ToLongFunction<StoredItem> nanosLeft) {

@@ -24,6 +24,7 @@ import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.command.LostChunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.IndexFormat;
@@ -140,9 +141,12 @@ record QueueSnapshot(
                 HoldFormat.write(out, queue);
             }
         }
+        if (level.isAtLeast(Level.NINTH)) {
+            header.elapsed().writeTo(out);
+        }
     }
 
-    private static void writeOptional(DataOutputStream out, QueueView queue, boolean index) throws IOException {
+    private void writeOptional(DataOutputStream out, QueueView queue, boolean index) throws IOException {
         ChunkName missing = queue.missingChunk();
         QueueSettings settings = queue.settings();
         Turns turns = queue.turns();
@@ -178,7 +182,7 @@ record QueueSnapshot(
             }
         }
         if (queue.sqs().isUsed()) {
-            queue.sqs().writeTo(out);
+            queue.sqs().writeTo(out, level);
         }
         if (index) {
             IndexFormat.write(out, queue.tracked().onDisk());
@@ -223,7 +227,7 @@ record QueueSnapshot(
             }
         }
         if ((parts & SQS) != 0) {
-            queue.setSqs(SqsQueue.read(in));
+            queue.setSqs(SqsQueue.read(in, level));
         }
         if ((parts & INDEX) != 0) {
             IndexFormat.read(in, queue::restoreIndexed);
@@ -259,7 +263,8 @@ record QueueSnapshot(
                             IdEra.Stored.read(in),
                             in.readLong(),
                             format.hasIndex() ? BatchFormat.read(in) : BatchTable.EMPTY,
-                            SerialSet.EMPTY)
+                            SerialSet.EMPTY,
+                            ElapsedTime.REPLICATED)
                     : new QueueTable.Header(
                             limits,
                             in.readInt(),
@@ -267,7 +272,8 @@ record QueueSnapshot(
                             IdEra.Stored.FIRST,
                             0,
                             BatchTable.EMPTY,
-                            SerialSet.EMPTY);
+                            SerialSet.EMPTY,
+                            ElapsedTime.REPLICATED);
             int next = format.hasRecords() ? sqs.read(in) : 0;
             if (next == SerialSet.MARK && level.isAtLeast(Level.SEVENTH)) {
                 header = header.with(SerialSet.read(in));
@@ -279,7 +285,7 @@ record QueueSnapshot(
             for (int i = 0; i < count; i++) {
                 queues.accept(queue(in, level, format, context));
             }
-            return header;
+            return level.isAtLeast(Level.NINTH) ? header.with(ElapsedTime.read(in)) : header;
         } catch (IllegalArgumentException e) {
             throw new IOException("snapshot is damaged: " + e.getMessage());
         }

@@ -45,6 +45,7 @@ import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.command.Batches;
 import org.ftqueue.statemachine.queue.command.CheckpointCommands;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.Delays;
 import org.ftqueue.statemachine.queue.command.Deliveries;
 import org.ftqueue.statemachine.queue.command.Expiries;
 import org.ftqueue.statemachine.queue.command.Failures;
@@ -123,6 +124,7 @@ public final class QueueStateMachine implements StateMachine {
     private final JobPushes jobPushes;
     private final SqsReceives receives;
     private final Deliveries deliveries;
+    private final Delays delays;
     private final Expiries expiries;
     private final Pushes pushes;
     private final ScheduledPushes scheduled;
@@ -156,6 +158,7 @@ public final class QueueStateMachine implements StateMachine {
         this.scheduled = new ScheduledPushes(queues, handlers);
         DeadLetters deadLetters = new DeadLetters(queues, scheduled);
         this.deliveries = new Deliveries(queues, bookkeeping, deadLetters);
+        this.delays = new Delays(queues, bookkeeping);
         this.expiries = new Expiries(bookkeeping, deadLetters, new Failures(queues));
         Batches batches = new Batches(queues, creator -> creators.apply(creator));
         this.pushes = new Pushes(queues, store, bookkeeping, batches, scheduled);
@@ -209,7 +212,11 @@ public final class QueueStateMachine implements StateMachine {
         boolean hadIds = queues.follows(LevelRule.ITEM_RECORDS);
         boolean forgotBatches = queues.follows(LevelRule.ENDED_BATCHES_LEAVE_LEDGER);
         boolean sqsSkippedDead = queues.follows(LevelRule.SQS_QUEUES_SKIP_DEAD);
+        boolean countedOutages = queues.follows(LevelRule.OUTAGES_COUNT);
         queues.setLevel(level);
+        if (!countedOutages) {
+            queues.countOutage(nowNanos, queues.timeOfDay().millis());
+        }
         if (queues.follows(LevelRule.SQS_QUEUES_SKIP_DEAD) && !sqsSkippedDead) {
             SqsQueues.skipDeadInAll(queues);
         }
@@ -241,6 +248,16 @@ public final class QueueStateMachine implements StateMachine {
         }
     }
 
+    /** Measures the outage before an entry, by its replicated time and time of day. To be called before {@link #timePasses}. */
+    public void countOutage(long stampNanos, long dayMillis) {
+        queues.countOutage(stampNanos, dayMillis);
+    }
+
+    /** Returns a replicated time plus the outages so far: the clock of delays, times to live and access keys. */
+    public long elapsedNanos(long stampNanos) {
+        return queues.elapsed().nanosAt(stampNanos);
+    }
+
     /** As {@link #timePasses(long, ToLongFunction)} and {@link #runTasks} where no client ever loses access. */
     public void timePasses(long stampNanos) {
         timePasses(stampNanos, name -> 0);
@@ -255,9 +272,11 @@ public final class QueueStateMachine implements StateMachine {
      */
     public void timePasses(long stampNanos, ToLongFunction<String> excusedBeforeNanos) {
         firstOfSecond = TimeUnit.NANOSECONDS.toSeconds(stampNanos) != TimeUnit.NANOSECONDS.toSeconds(nowNanos);
+        long beforeNanos = nowNanos;
         nowNanos = stampNanos;
         deliveries.timePasses(stampNanos, excusedBeforeNanos);
-        expiries.timePasses(stampNanos);
+        delays.timePasses(beforeNanos, stampNanos);
+        expiries.timePasses(stampNanos, elapsedNanos(stampNanos));
         pushes.timePasses(stampNanos);
         sqs.timePasses(stampNanos);
         bookkeeping.afterTimePassed(stampNanos);

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.Pace;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.Batch;
@@ -36,6 +38,12 @@ public final class RestoredQueues {
     public Optional<Instant> timeOfDay() {
         long millis = queues.timeOfDay().millis();
         return millis == TimeOfDay.UNKNOWN ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
+    }
+
+    /** Returns the outage that a cluster counts if it starts from this state at this time; zero below level 9. */
+    public Duration outageUntil(Instant start) {
+        ElapsedTime before = queues.elapsed();
+        return Duration.ofMillis(before.after(nowNanos, start.toEpochMilli()).outageMillis() - before.outageMillis());
     }
 
     /** Returns the labels of the paused queues, in the order of their ids. */
@@ -111,11 +119,12 @@ public final class RestoredQueues {
                 .toList();
     }
 
-    /** Returns the jobs that time ends also in a paused queue, the soonest first. Passes over all tracked items. */
-    public List<EndingJobs> endingJobs() {
+    /** Returns the jobs that time ends also in a paused queue, the soonest first, if the cluster starts at this time. Passes over all tracked items. */
+    public List<EndingJobs> endingJobs(Instant start) {
+        ElapsedTime elapsed = queues.elapsed().after(nowNanos, start.toEpochMilli());
+        long dayNanos = queues.timeOfDay().nanos() + outageUntil(start).toNanos();
         return queues.freeze().values().stream()
-                .flatMap(queue ->
-                        EndingJobs.in(queue, nowNanos, queues.timeOfDay().nanos()))
+                .flatMap(queue -> EndingJobs.in(queue, nowNanos, dayNanos, elapsed))
                 .sorted(Comparator.comparing(EndingJobs::firstAfter))
                 .toList();
     }

@@ -123,7 +123,7 @@ final class AccessRun {
             long dayMillis = commands.dayMillisAfter(nanos);
             open.entryBegins(0, 0, dayMillis);
             guarded.entryBegins(0, 0, dayMillis);
-            access.entryBegins(stampNanos - nanos, stampNanos, Level.NEWEST);
+            access.entryBegins(stampNanos, stampNanos - nanos, stampNanos, Level.NEWEST);
             open.timePasses(stampNanos, name -> excusedBeforeNanos(name, seen));
             guarded.timePasses(stampNanos, access::excusedBeforeNanos);
             open.runTasks(creator -> access.permissionsOfCreator(creator, Level.NEWEST));

@@ -140,6 +140,28 @@ class BadDayTest {
         assertThat(queue.waits).isLessThan(MANY / 50 / 4);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0", "86400000"})
+    void theEndOfADelayNeedsNoHeapAfterLongOutages(long ttlMillis) {
+        long dayMillis = RandomCommands.FIRST_DAY_MILLIS;
+        queue.machine.countOutage(queue.nowNanos, dayMillis);
+        queue.machine.countOutage(queue.nowNanos, dayMillis + 30 * 86_400_000L);
+        push(MANY, 100, i -> {
+            PushOptions delayed = PushOptions.NONE.delayedBy(60_000 + random.nextInt(60_000));
+            return ttlMillis == 0 ? delayed : delayed.expiringAfter(ttlMillis);
+        });
+        assertThat(heapOfEach()).isLessThanOrEqualTo(48);
+        long admitted = queue.machine.heldBytes();
+
+        queue.nowNanos += 120_000_000_000L;
+        while (queue.machine.nextDueNanos() <= queue.nowNanos) {
+            queue.machine.timePasses(queue.nowNanos);
+        }
+        assertThat(queue.machine.sizeOf(1)).hasValue(MANY);
+        assertThat(queue.machine.heldBytes() - queue.machine.reservedBytes()).isLessThanOrEqualTo(admitted);
+        assertThat(queue.machine.heldBytes() / MANY).isLessThanOrEqualTo(48);
+    }
+
     @Test
     void aRetryWithRememberedCallsTakesNoMore() {
         push(MANY, 100, i -> PushOptions.NONE);

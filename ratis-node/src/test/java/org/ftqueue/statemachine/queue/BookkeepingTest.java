@@ -68,7 +68,8 @@ class BookkeepingTest {
 
     private static List<QueueCommand> starting(Timer timer) {
         return switch (timer) {
-            case UNREADY -> List.of(push(PushOptions.NONE.delayedBy(1_000)));
+            case UNREADY -> List.of(push(PushOptions.NONE), PagedQueue.taking(1));
+            case DELAY -> List.of(push(PushOptions.NONE.delayedBy(1_000)));
             case TIME_OF_DAY -> List.of(push(PushOptions.NONE.at(Instant.ofEpochSecond(1))));
             case EXPIRY -> List.of(push(PushOptions.NONE.expiringAfter(1_000)));
             case KEY -> List.of(push(PushOptions.NONE.onceFor(Label.of("k"), 1_000)));

@@ -44,7 +44,18 @@ class DeliveriesTest {
         int most = Integer.MAX_VALUE;
         Body body = new HeapItemStore().add(new byte[0]);
         StoredItem item = new StoredItem(
-                0, body, most, most - 2, (byte) 0, false, 0, 0, false, 0, StoredItem.NOBODY, ItemExtras.NONE);
+                0,
+                body,
+                most,
+                most - 2,
+                (byte) 0,
+                false,
+                0,
+                0,
+                StoredItem.REPLICATED,
+                0,
+                StoredItem.NOBODY,
+                ItemExtras.NONE);
 
         StoredItem leased = item.leasedUntil(1, 0, StoredItem.NOBODY);
 

@@ -48,6 +48,8 @@ record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
             if (item.state == ItemState.LEASED || (item.origin.isEmpty() && found.state() != ItemState.DEAD)) {
                 states.add(Optional.of(item.state));
                 if (item.state == ItemState.DELAYED) {
+                    long leftNanos = item.ttlOnceReadyNanos();
+                    item.ttlNanos = leftNanos == NEVER ? 0 : leftNanos;
                     item.expiresNanos = NEVER;
                     if (fromStart) {
                         item.startOver();

@@ -50,6 +50,9 @@ final class ModelItem {
     /** When its lease or delay ends. */
     long dueNanos = NEVER;
 
+    /** Whether an outage brings {@link #dueNanos} closer. */
+    boolean dueDespiteOutages;
+
     /** The time of day for which it was pushed, until then. */
     long dueDayMillis = NEVER;
 
@@ -91,6 +94,26 @@ final class ModelItem {
         body = newBody;
         attributes = newAttributes;
         bytes = (long) body.length + attributes.storedBytes();
+    }
+
+    /** Brings the times closer for which an outage counts. */
+    void outagePassed(long nanos) {
+        dueNanos -= dueDespiteOutages ? nanos : 0;
+        expiresNanos -= expiresNanos == NEVER ? 0 : nanos;
+        undeliveredExpiresNanos -= undeliveredExpiresNanos == NEVER ? 0 : nanos;
+    }
+
+    /** Returns when it expires; an item that is not ready does not. */
+    long expiryNanos() {
+        return state == ItemState.READY ? expiresNanos : NEVER;
+    }
+
+    /** Returns the time to live that a delayed item has left when it is ready; {@link #NEVER} if it has none. */
+    long ttlOnceReadyNanos() {
+        if (ttlNanos > 0) {
+            return ttlNanos;
+        }
+        return expiresNanos == NEVER ? NEVER : Math.max(0, expiresNanos - dueNanos);
     }
 
     long bytes() {
@@ -149,6 +172,7 @@ final class ModelItem {
         copy.hasWaited = hasWaited;
         copy.holder = holder;
         copy.dueNanos = dueNanos;
+        copy.dueDespiteOutages = dueDespiteOutages;
         copy.dueDayMillis = dueDayMillis;
         copy.ttlNanos = ttlNanos;
         copy.expiresNanos = expiresNanos;

@@ -66,7 +66,10 @@ final class ModelRecords {
                 dueAt,
                 item.ttlNanos > 0 && item.dueNanos == ModelItem.NEVER
                         ? dueAt.map(time -> time.plusNanos(item.ttlNanos))
-                        : timeOfDay(item.ttlNanos > 0 ? item.dueNanos + item.ttlNanos : item.expiresNanos),
+                        : timeOfDay(
+                                item.state == ItemState.DELAYED && item.ttlOnceReadyNanos() != NEVER
+                                        ? item.dueNanos + item.ttlOnceReadyNanos()
+                                        : item.expiresNanos),
                 item.holder.filter(holder -> item.state == ItemState.LEASED),
                 item.failure,
                 item.group,

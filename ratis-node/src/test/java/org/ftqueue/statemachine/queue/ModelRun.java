@@ -95,7 +95,7 @@ final class ModelRun {
 
     /** The model knows the levels from 3 on. Only a run without entries can go down. */
     void setLevel(Level level) {
-        model.state.level = level;
+        model.state.setLevel(level);
         machine.setLevel(level);
     }
 
@@ -127,6 +127,10 @@ final class ModelRun {
         at = new Position(at.index() + 1, 0);
         stampNanos += nanos;
         long dayMillis = hasTimeOfDay ? commands.dayMillisAfter(nanos) : 0;
+        if (model.state.countsOutages() && at.index() % 41 == 0) {
+            // As after the leader's clock was set.
+            dayMillis = 0;
+        }
         int crc = random.nextInt() | 1;
         if (restored) {
             logEra++;
@@ -134,6 +138,7 @@ final class ModelRun {
             model.state.skipNumbers(new NumberJump(crc));
         }
         machine.entryBegins(logEra, crc, dayMillis);
+        machine.countOutage(stampNanos, dayMillis);
         boolean holdersLostAccess = at.index() % 5 == 0;
         machine.timePasses(stampNanos, name -> holdersLostAccess ? Long.MAX_VALUE : 0);
         machine.runTasks(creator -> Permissions.ALL);

@@ -41,6 +41,7 @@ final class ModelState {
 
     final Map<Integer, ModelQueue> queues = new TreeMap<>();
     final ModelBatches batches = new ModelBatches(this);
+    final ModelOutages outages = new ModelOutages();
     final List<ItemId> givenIds = new ArrayList<>();
 
     /** By queue id, the size that the pushes of the running command may reach in any case. */
@@ -237,8 +238,38 @@ final class ModelState {
         return millis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
     }
 
+    boolean countsOutages() {
+        return level.isAtLeast(Level.NINTH);
+    }
+
+    void setLevel(Level next) {
+        boolean counted = countsOutages();
+        level = next;
+        if (countsOutages() && !counted) {
+            outages.before(nowNanos, dayMillis);
+        }
+    }
+
+    /** Returns the earliest expiry of an item that is ready at this time. It only decides the order of items that expire at once. */
+    private long earliestExpiry(long readyNanos) {
+        return readyNanos - outages.totalNanos;
+    }
+
+    /** Makes a dated item ready. From level 9 on, its time to live has run since its date. */
+    private void dateComes(ModelItem item) {
+        long lateNanos = countsOutages() ? TimeUnit.MILLISECONDS.toNanos(dayMillis - item.dueDayMillis) : 0;
+        makeReady(item);
+        if (item.expiresNanos != NEVER) {
+            item.expiresNanos = Math.max(item.expiresNanos - lateNanos, earliestExpiry(nowNanos));
+        }
+    }
+
     void timePasses(long stampNanos, long leaderMillis, boolean holdersLostAccess) {
         nowNanos = stampNanos;
+        long outageNanos = countsOutages() ? outages.before(stampNanos, leaderMillis) : 0;
+        if (outageNanos > 0) {
+            queues.values().forEach(queue -> queue.items.forEach(item -> item.outagePassed(outageNanos)));
+        }
         queues.values().forEach(queue -> queue.done.timePasses(queue.keptMillis(), nowMillis()));
         long standstillMillis = level.isAtLeast(Level.FOURTH) ? MINUTE_MILLIS : 60 * MINUTE_MILLIS;
         if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > standstillMillis)) {
@@ -248,13 +279,18 @@ final class ModelState {
             return;
         }
         forEachDue(
-                item -> item.dueNanos,
+                item -> item.dueDespiteOutages ? NEVER : item.dueNanos,
                 nowNanos,
                 MOST_DUE_IN_AN_ENTRY,
                 (queue, item) -> leaseOrDelayEnds(queue, item, holdersLostAccess));
-        forEachDue(item -> item.dueDayMillis, dayMillis, MOST_DUE_IN_AN_ENTRY, (queue, item) -> makeReady(item));
         forEachDue(
-                item -> item.expiresNanos,
+                item -> item.dueDespiteOutages ? item.dueNanos : NEVER,
+                nowNanos,
+                MOST_DUE_IN_AN_ENTRY,
+                (queue, item) -> makeReady(item));
+        forEachDue(item -> item.dueDayMillis, dayMillis, MOST_DUE_IN_AN_ENTRY, (queue, item) -> dateComes(item));
+        forEachDue(
+                ModelItem::expiryNanos,
                 nowNanos,
                 level.isAtLeast(Level.SIXTH) ? FairSteps.MOST_EXPIRIES : MOST_DUE_IN_AN_ENTRY,
                 this::expire);
@@ -264,7 +300,7 @@ final class ModelState {
     /** The machine may remove further items of a fair queue, if they have expired. */
     private void expireFurther(ModelQueue queue) {
         List<ModelItem> expired = queue.items.stream()
-                .filter(item -> item.expiresNanos <= nowNanos)
+                .filter(item -> item.expiryNanos() <= nowNanos)
                 .sorted(Comparator.comparingLong(item -> item.expiresNanos))
                 .toList();
         if (progress != null && queue.isFair() && !expired.isEmpty()) {
@@ -280,7 +316,7 @@ final class ModelState {
 
     private boolean hasAnyDue(ModelQueue queue) {
         for (ModelItem item : queue.items) {
-            if (item.dueNanos <= nowNanos || item.expiresNanos <= nowNanos || item.dueDayMillis <= dayMillis) {
+            if (item.dueNanos <= nowNanos || item.expiryNanos() <= nowNanos || item.dueDayMillis <= dayMillis) {
                 return true;
             }
         }
@@ -338,7 +374,7 @@ final class ModelState {
             queue.dropped += counted();
             queue.items.remove(item);
         } else if (giveUp(queue, item, "", Failure.EXPIRED, 0).deadLetters().isEmpty()) {
-            item.expiresNanos = item.dueNanos;
+            item.expiresNanos = earliestExpiry(item.dueNanos);
         }
     }
 
@@ -350,6 +386,7 @@ final class ModelState {
         item.hasWaited |= item.state != ItemState.READY;
         item.state = ItemState.READY;
         item.dueNanos = NEVER;
+        item.dueDespiteOutages = false;
         item.dueDayMillis = NEVER;
     }
 
@@ -367,11 +404,10 @@ final class ModelState {
     /** As {@link #release}. An item none of whose deliveries counts expires when it would have without them. */
     GivenBack giveBack(ModelQueue queue, ModelItem item, long delayMillis) {
         if (item.countedDeliveries == 0 && item.undeliveredExpiresNanos != NEVER) {
-            item.ttlNanos = Math.max(0, item.undeliveredExpiresNanos - after(delayMillis));
-            item.expiresNanos = item.ttlNanos == 0 ? after(delayMillis) : NEVER;
+            item.expiresNanos = Math.max(item.undeliveredExpiresNanos, earliestExpiry(after(delayMillis)));
         }
         GivenBack back = release(item, delayMillis);
-        if (item.expiresNanos <= nowNanos) {
+        if (item.expiryNanos() <= nowNanos) {
             expire(queue, item);
         }
         return back;

@@ -389,6 +389,7 @@ public final class QueueModel {
                 item.dueDayMillis = dueDay;
             } else {
                 state.release(item, options.delayMillis());
+                item.dueDespiteOutages = options.delayMillis() > 0 && state.countsOutages();
             }
         }
         return pushed(queue.ready().size(), added, forIds);

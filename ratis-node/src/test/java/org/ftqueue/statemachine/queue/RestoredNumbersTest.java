@@ -6,6 +6,7 @@ import static org.ftqueue.statemachine.queue.PagedQueue.HOUR_MILLIS;
 import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,7 +136,7 @@ class RestoredNumbersTest {
         RestoredQueues restored = jobs.queue.machine.restored();
         restored.pauseAll();
 
-        assertThat(restored.endingJobs())
+        assertThat(restored.endingJobs(Instant.ofEpochMilli(RandomCommands.FIRST_DAY_MILLIS)))
                 .map(EndingJobs::fate, EndingJobs::examples)
                 .containsExactly(
                         tuple(EndingJobs.Fate.EXPIRED, List.of(expiring)),
@@ -151,7 +152,7 @@ class RestoredNumbersTest {
                 Optional.empty(),
                 Map.of(),
                 List.of()));
-        assertThat(jobs.queue.machine.restored().endingJobs())
+        assertThat(jobs.queue.machine.restored().endingJobs(Instant.ofEpochMilli(RandomCommands.FIRST_DAY_MILLIS)))
                 .containsExactly(new EndingJobs(
                         Label.of("jobs"), EndingJobs.Fate.RETENTION, 1, List.of(), Duration.ofMinutes(1)));
     }

@@ -77,7 +77,7 @@ class SqsPropertyTest {
         private final RandomSqs commands;
         private final RandomPaging paging;
         private final Set<String> seen;
-        private final Map<ItemId, Long> sentNanos = new HashMap<>();
+        private final Map<ItemId, Long> firstReadyNanos = new HashMap<>();
         private final Set<String> sentWithToken = new HashSet<>();
         private final Map<Lease, ItemId> leases = new HashMap<>();
         private QueueStateMachine machine;
@@ -127,7 +127,7 @@ class SqsPropertyTest {
             machine.entryBegins(0, index, RandomCommands.FIRST_DAY_MILLIS + nowNanos / 1_000_000);
             machine.timePasses(nowNanos);
             for (QueuedItem gone : without(list(), items)) {
-                assertThat(nowNanos - sentNanos.get(gone.id())).isGreaterThanOrEqualTo(60_000_000_000L);
+                assertThat(nowNanos - firstReadyNanos.get(gone.id())).isGreaterThanOrEqualTo(60_000_000_000L);
                 seen.add("expired");
             }
         }
@@ -184,7 +184,10 @@ class SqsPropertyTest {
                 assertThat(gone).isEmpty();
             }
             for (QueuedItem added : without(items, before)) {
-                sentNanos.put(added.id(), nowNanos);
+                long dayMillis = RandomCommands.FIRST_DAY_MILLIS + nowNanos / 1_000_000;
+                long delayMillis =
+                        added.dueAt().map(due -> due.toEpochMilli() - dayMillis).orElse(0L);
+                firstReadyNanos.put(added.id(), nowNanos + delayMillis * 1_000_000);
                 if (command instanceof PushJobs push) {
                     assertThat(SqsOps.PUSH_JOBS.decodeReply(reply)).contains(added.id());
                     assertThat(push.token().isEmpty()

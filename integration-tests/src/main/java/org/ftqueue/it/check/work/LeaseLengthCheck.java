@@ -16,7 +16,7 @@ import org.ftqueue.it.check.work.WorkOperation.Release;
 import org.ftqueue.it.check.work.WorkOperation.Retry;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
-/** No lease and no delay ends early. An outage does not count. A retry ends a delay, but no lease. */
+/** No lease and no delay ends early. An outage counts only for the delay of a push. A retry ends a delay, but no lease. */
 final class LeaseLengthCheck {
     private final Leases leases;
     private final Records records;
@@ -29,8 +29,14 @@ final class LeaseLengthCheck {
      *
      * @param lease      that runs; none for a delay
      * @param anotherToo whether it must not appear in a dead-letter queue either
+     * @param ofPush     whether it is the delay of a push
      */
-    private record NotBefore(WorkEvent since, long millis, Optional<Lease> lease, int queue, boolean anotherToo) {}
+    private record NotBefore(
+            WorkEvent since, long millis, Optional<Lease> lease, int queue, boolean anotherToo, boolean ofPush) {
+        NotBefore(WorkEvent since, long millis, Optional<Lease> lease, int queue, boolean anotherToo) {
+            this(since, millis, lease, queue, anotherToo, false);
+        }
+    }
 
     private LeaseLengthCheck(Leases leases, Records records, Outages outages) {
         this.leases = leases;
@@ -61,10 +67,11 @@ final class LeaseLengthCheck {
             return;
         }
         long from = before.since().invoked();
-        long passed = event.returned() - from - outages.atLeast(from, event.returned());
+        long passed = event.returned() - from - (before.ofPush() ? 0 : outages.atLeast(from, event.returned()));
         if (passed < TimeUnit.MILLISECONDS.toNanos(before.millis())) {
             violations.add("too early: " + event + " got item " + delivery.value() + " at most "
-                    + TimeUnit.NANOSECONDS.toMillis(passed) + " ms after " + before.since() + ", outages left out");
+                    + TimeUnit.NANOSECONDS.toMillis(passed) + " ms after " + before.since()
+                    + (before.ofPush() ? "" : ", outages left out"));
         }
     }
 
@@ -72,7 +79,8 @@ final class LeaseLengthCheck {
         if (step instanceof Push push) {
             push.values()
                     .forEach(value -> unready.put(
-                            value, new NotBefore(event, push.delayMillis(), Optional.empty(), push.queue(), false)));
+                            value,
+                            new NotBefore(event, push.delayMillis(), Optional.empty(), push.queue(), false, true)));
         } else if (step instanceof Extend extend) {
             Lease lease = extend.lease();
             unready.put(

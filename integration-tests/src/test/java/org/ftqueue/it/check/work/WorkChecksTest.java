@@ -92,6 +92,21 @@ class WorkChecksTest {
     }
 
     @Test
+    void anOutageCountsForTheDelayOfAPushButNotForThatOfARetry() {
+        String history = """
+                c1#1    0..10    push 1 5 delay 1500 = 0      @1-0
+                c2#1 1600..1610  take 1 1 1000 = [1-0-1:5]    @2-0
+                c2#2 1620..1630  release 1-0-1 1500 = 0       @3-0
+                c2#3 3200..3210  take 1 1 1000 = [1-0-2:5]    @4-0
+                c2#4 3220..3230  ack 1-0-2 = 0                @5-0
+                """ + END + "outage 500..1500\n";
+        String claim = "No lease and no delay ended early";
+        assertHolds(history);
+        assertBroken(claim, "at most 1610 ms after c1#1", history.replace("delay 1500", "delay 1700"));
+        assertBroken(claim, "at most 590 ms after c2#2", history + "outage 2000..3000\n");
+    }
+
+    @Test
     void readyItemsComeInTheOrderOfTheirPushes() {
         assertBroken("Ready items came in their order", "passed over item 5, which was ready", PUSHED + """
                 c2#1   20..30    take 1 1 0 = [1-1-1:6]       @2-0

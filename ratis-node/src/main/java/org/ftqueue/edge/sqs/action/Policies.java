@@ -4,6 +4,7 @@ import static org.ftqueue.edge.sqs.action.SqsError.INVALID_PARAMETER;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
@@ -57,6 +58,34 @@ final class Policies {
 
     private static String single(JsonParser parser) throws IOException {
         return parser.skipChildren().getValueAsString("");
+    }
+
+    /** Checks an access policy. FTQueue enforces none, so a policy that denies something would only seem to protect the queue. */
+    static void requireOnlyAllows(String policy) {
+        String name = SqsAttribute.POLICY.title();
+        fields(name, policy, SqsError.INVALID_ATTRIBUTE_VALUE);
+        try (JsonParser parser = JSON.createParser(policy)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.VALUE_STRING
+                        && parser.getText().equalsIgnoreCase("Deny")
+                        && isEffect(parser.getParsingContext())) {
+                    throw SqsError.INVALID_ATTRIBUTE_VALUE.because(name
+                            + " has a Deny statement, which FTQueue would not enforce; remove it, and limit access"
+                            + " with 'ftq access grant'");
+                }
+            }
+        } catch (IOException malformed) {
+            throw SqsError.INVALID_ATTRIBUTE_VALUE.because(name + " must be a JSON object");
+        }
+    }
+
+    /** A policy has one statement, or a list of them. */
+    private static boolean isEffect(JsonStreamContext statement) {
+        if (!"Effect".equalsIgnoreCase(statement.getCurrentName())) {
+            return false;
+        }
+        JsonStreamContext parent = statement.getParent();
+        return "Statement".equalsIgnoreCase((parent.inArray() ? parent.getParent() : parent).getCurrentName());
     }
 
     /** Returns the options that a redrive policy stands for; the empty policy is none. */

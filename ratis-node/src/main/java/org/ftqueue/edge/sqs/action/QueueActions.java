@@ -133,7 +133,11 @@ record QueueActions(Call call) {
         if (attribute == SqsAttribute.REDRIVE_ALLOW_POLICY) {
             Policies.allows(value, queue);
         } else if (attribute == SqsAttribute.POLICY && !value.isEmpty()) {
-            Policies.fields(name, value, INVALID_ATTRIBUTE_VALUE);
+            Policies.requireOnlyAllows(value);
+        } else if (attribute == SqsAttribute.KMS_KEY && !value.isEmpty()) {
+            throw INVALID_ATTRIBUTE_VALUE.because(
+                    name
+                            + " is not supported, since FTQueue does not encrypt messages; leave it empty, and encrypt the nodes' disks");
         }
         return Call.bounded(INVALID_ATTRIBUTE_VALUE, () -> attribute.canonical(value));
     }

@@ -107,10 +107,6 @@ public final class Deliveries {
             countFailure(queue, item);
             expire(queue, stampNanos, item, Failure.LEASE_EXPIRED);
         });
-        bookkeeping.runDue(Timer.TIME_OF_DAY, queues.timeOfDay().nanos(), queue -> {
-            StoredItem item = queue.tracked().next(Due.TIME_OF_DAY);
-            queue.makeReady(item, item.releasedUntil(stampNanos));
-        });
     }
 
     private void expire(Queue queue, long stampNanos, StoredItem item, String reason) {
@@ -119,7 +115,7 @@ public final class Deliveries {
             endLease(queue, stampNanos, item, after, 0, true);
         } else if (!isExhausted(queue, item)
                 || deadLetters.moveFailed(queue, stampNanos, item, after).isEmpty()) {
-            queue.makeReady(item, after);
+            Delays.endInReplicatedTime(queue, item, after);
         }
     }
 
@@ -348,7 +344,7 @@ public final class Deliveries {
         StoredItem released = after.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(millis));
         if (millis == 0 || (dead && !stranded)) {
             queue.makeReady(item, released);
-            if (released.expiresAtNanos() <= stampNanos) {
+            if (released.expiresAtNanos() <= queues.elapsed().nanosAt(stampNanos)) {
                 new Expiries(bookkeeping, deadLetters, failures).expire(queue, released, stampNanos);
             }
         } else {

@@ -16,9 +16,12 @@ public record Expiries(Bookkeeping bookkeeping, DeadLetters deadLetters, Failure
     /** The time to live of an item that has expired and could not leave: it expires again as soon as it is ready. */
     static final long OVER = 0;
 
-    public void timePasses(long stampNanos) {
+    /** Ends the items whose time is over at this replicated time, which is this elapsed time. */
+    public void timePasses(long stampNanos, long elapsedNanos) {
         bookkeeping.runDue(
-                Timer.EXPIRY, stampNanos, queue -> expire(queue, queue.tracked().next(Due.EXPIRY), stampNanos));
+                Timer.EXPIRY,
+                elapsedNanos,
+                queue -> expire(queue, queue.tracked().next(Due.EXPIRY), stampNanos));
         // By time alone, a tenant with one expired item would wait for all that expired before it.
         bookkeeping
                 .putOff(Timer.EXPIRY)

@@ -291,11 +291,7 @@ public final class ItemCommands {
     private @Nullable Result readyNow(long stampNanos, Found found, boolean fromStart) {
         StoredItem item = found.item();
         if (found.stateInItsQueue() == ItemState.DELAYED) {
-            ItemExtras extras = item.extras();
-            StoredItem wanted =
-                    extras.ttlNanos() == Expiries.OVER ? item.with(extras.withTtl(ItemExtras.NO_TTL)) : item;
-            queues.write(found.queue())
-                    .makeReady(item, retried(wanted, fromStart).releasedUntil(stampNanos));
+            Delays.cutShort(queues.write(found.queue()), item, retried(item, fromStart), stampNanos);
         }
         return null;
     }

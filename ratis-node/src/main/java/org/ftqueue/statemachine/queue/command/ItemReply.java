@@ -30,6 +30,7 @@ import org.ftqueue.wire.queue.SqsItemFields;
 public final class ItemReply {
     private final long stampNanos;
     private final long dayMillis;
+    private final long outageNanos;
     private final int bodyBytes;
     private final BatchTable batches;
     private final ItemStore store;
@@ -46,6 +47,7 @@ public final class ItemReply {
     public ItemReply(QueueTable queues, long stampNanos, int bodyBytes) {
         this.stampNanos = stampNanos;
         this.dayMillis = queues.timeOfDay().millis();
+        this.outageNanos = queues.elapsed().outageNanos();
         this.batches = queues.batches();
         this.store = queues.store();
         this.bodyBytes = bodyBytes;
@@ -125,7 +127,7 @@ public final class ItemReply {
                 shown == ItemState.DEAD && failure != null ? failure.deliveries() : item.counted(),
                 item.pushedAtMillis(),
                 state == ItemState.READY ? TimeOfDay.UNKNOWN : timeOfDay(item, item.readyAtNanos()),
-                item.extras().expires() ? timeOfDay(item, item.expiresAtNanos()) : TimeOfDay.UNKNOWN,
+                item.extras().expires() ? expiryMillis(item, state) : TimeOfDay.UNKNOWN,
                 state == ItemState.LEASED ? item.holder() : StoredItem.NOBODY,
                 failure == null
                         ? new byte[0]
@@ -151,14 +153,23 @@ public final class ItemReply {
         return stored.add(sent);
     }
 
+    private long expiryMillis(StoredItem item, ItemState state) {
+        return timeOfDay(
+                item,
+                state == ItemState.READY
+                        ? item.expiresAtNanos() - outageNanos
+                        : item.readyAtNanos() + item.ttlOnceReadyNanos(outageNanos));
+    }
+
     /** Converts a time on the item's clock, assuming that replicated time goes on like the time of day. */
     private long timeOfDay(StoredItem item, long nanos) {
         if (item.byTimeOfDay()) {
             return TimeUnit.NANOSECONDS.toMillis(nanos);
         }
+        long nowNanos = item.clock() == StoredItem.ELAPSED ? stampNanos + outageNanos : stampNanos;
         return dayMillis == TimeOfDay.UNKNOWN
                 ? TimeOfDay.UNKNOWN
-                : dayMillis + TimeUnit.NANOSECONDS.toMillis(nanos - stampNanos);
+                : Math.max(1, dayMillis + TimeUnit.NANOSECONDS.toMillis(nanos - nowNanos));
     }
 
     public int size() {

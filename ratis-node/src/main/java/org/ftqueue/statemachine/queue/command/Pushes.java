@@ -46,6 +46,7 @@ public final class Pushes {
     private final QueueTable queues;
     private final ItemStore store;
     private final Bookkeeping bookkeeping;
+    private final Delays delays;
     private final Batches batches;
     private final ScheduledPushes schedules;
 
@@ -56,6 +57,7 @@ public final class Pushes {
         this.queues = queues;
         this.store = store;
         this.bookkeeping = bookkeeping;
+        this.delays = new Delays(queues, bookkeeping);
     }
 
     public List<Handler<?>> handlers() {
@@ -250,7 +252,7 @@ public final class Pushes {
         }
         int count = push.items().size();
         if (!queue.follows(LevelRule.UNLIMITED_DELAYED_ITEMS)
-                && isDelayed(options)
+                && delays.delays(options)
                 && queue.tracked().delayedCount() > QueueCommand.MAX_UNREADY - count) {
             return Takes.tooMany(queue, queue.tracked().delayedCount() + " delayed");
         }
@@ -264,13 +266,6 @@ public final class Pushes {
                         && queue.tracked().withTtlCount() > QueueCommand.MAX_UNREADY - added
                 ? Takes.tooMany(queue, queue.tracked().withTtlCount() + " expiring")
                 : null;
-    }
-
-    private boolean isDelayed(PushOptions options) {
-        return options.delayMillis() > 0
-                || (options.dueAt().isPresent()
-                        && options.dueAt().get().toEpochMilli()
-                                > queues.timeOfDay().millis());
     }
 
     private void add(Queue queue, long stampNanos, Push push, byte[] large, long batchId) {
@@ -289,7 +284,7 @@ public final class Pushes {
                 .withTies(
                         Ties.toBatch(batchId) | (unique == null ? 0 : Ties.UNIQUE) | (scheduled ? Ties.SCHEDULED : 0));
         List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push, large);
-        boolean delayed = isDelayed(options);
+        boolean delayed = delays.delays(options);
         if (delayed
                 || options.ttlMillis() > 0
                 || unique != null
@@ -321,13 +316,10 @@ public final class Pushes {
         StoredItem item = StoredItem.of(
                 queue.pushed(),
                 store.add(stored),
-                stampNanos + TimeUnit.MILLISECONDS.toNanos(options.delayMillis()),
+                stampNanos,
                 queues.timeOfDay().millis(),
                 extras.withTtl(ttlNanos));
-        return options.dueAt().isPresent() && isDelayed(options)
-                ? item.delayedUntilTimeOfDay(
-                        TimeUnit.MILLISECONDS.toNanos(options.dueAt().get().toEpochMilli()))
-                : item;
+        return delays.timed(item, options);
     }
 
     /** Adds items that are moved, as they were in their old queue, all or none. Returns null if they fit. */

@@ -159,7 +159,12 @@ public final class DeliveryCursor {
 
     /** Removes items with a lower number as expired, ready or not, in at most so many steps. Returns the steps that are left. */
     public int expireBelow(Queue queue, long number, int steps) {
-        int left = expireTracked(queue, Standing.UNREADY, number, steps);
+        return expireReadyBelow(queue, number, expireTracked(queue, Standing.UNREADY, number, steps));
+    }
+
+    /** As {@link #expireBelow}, for the ready items. */
+    public int expireReadyBelow(Queue queue, long number, int steps) {
+        int left = steps;
         if (queue.follows(LevelRule.SQS_RETENTION_WITHOUT_LOADS)) {
             // A full heap or disk may allow no load.
             left = expireTracked(queue, Standing.HELD_BACK, number, left);

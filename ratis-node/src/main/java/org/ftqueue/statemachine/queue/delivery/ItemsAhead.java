@@ -80,7 +80,8 @@ public final class ItemsAhead {
             return null;
         }
         StoredItem item = queue.tracked().existing(next);
-        boolean ready = queue.tracked().stateOf(item) == ItemState.READY && item.expiresAtNanos() > stampNanos;
+        boolean ready = queue.tracked().stateOf(item) == ItemState.READY
+                && item.expiresAtNanos() > queue.elapsed().nanosAt(stampNanos);
         return ready && !item.isOnDisk() && ReadyItems.allowed(queue, stampNanos) > 0 ? item : null;
     }
 

@@ -100,12 +100,13 @@ public final class ReadyItems {
     }
 
     private static boolean firstHasExpired(QueueView queue, long stampNanos) {
-        if (queue.tracked().nextNanos(Due.EXPIRY) > stampNanos || firstIsFresh(queue)) {
+        long elapsedNanos = queue.elapsed().nanosAt(stampNanos);
+        if (queue.tracked().nextNanos(Due.EXPIRY) > elapsedNanos || firstIsFresh(queue)) {
             return false;
         }
         // The next item of a fair queue can be in a part on disk, where none expires.
         StoredItem first = queue.tracked().firstReady();
-        return first != null && first.expiresAtNanos() <= stampNanos;
+        return first != null && first.expiresAtNanos() <= elapsedNanos;
     }
 
     /** Returns whether a ready item has a lower number, also one that its group holds back. */

@@ -5,12 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The kinds of time that a tracked item can wait for. It waits for at most one. */
 public enum Due {
-    /** The replicated time at which its lease or delay ends. */
+    /** The replicated time at which its lease or retry delay ends. Below level 9, also the delay of its push. */
     READY(0),
     /** The time of day for which it was pushed. */
     TIME_OF_DAY(1),
-    /** The replicated time at which a ready item expires. */
-    EXPIRY(2);
+    /** The {@link ElapsedTime} at which a ready item expires. */
+    EXPIRY(2),
+    /** The {@link ElapsedTime} at which the delay of its push ends. */
+    DELAY(PackedRows.FOURTH_TIMER);
 
     /** In {@link PackedRows}; snapshots store it. */
     final int timer;
@@ -22,7 +24,7 @@ public enum Due {
     /** Returns what the item waits for, or null. */
     static @Nullable Due of(StoredItem item, Standing standing) {
         if (standing == Standing.UNREADY) {
-            return item.byTimeOfDay() ? TIME_OF_DAY : READY;
+            return item.clock() == StoredItem.REPLICATED ? READY : item.byTimeOfDay() ? TIME_OF_DAY : DELAY;
         }
         return item.extras().expires() ? EXPIRY : null;
     }

@@ -21,6 +21,7 @@ final class HeapItems implements ItemSet {
     private ItemTrie unready = ItemTrie.empty();
     private TreePSet<StoredItem> byReadyTime = NONE_BY_TIME;
     private TreePSet<StoredItem> byTimeOfDay = NONE_BY_TIME;
+    private TreePSet<StoredItem> byDelay = NONE_BY_TIME;
     private TreePSet<StoredItem> byExpiry = NONE_BY_EXPIRY;
 
     /** The numbers of those that came from elsewhere. */
@@ -36,6 +37,7 @@ final class HeapItems implements ItemSet {
         copy.unready = unready;
         copy.byReadyTime = byReadyTime;
         copy.byTimeOfDay = byTimeOfDay;
+        copy.byDelay = byDelay;
         copy.byExpiry = byExpiry;
         copy.moved = moved;
         copy.partsBytes = partsBytes;
@@ -58,12 +60,13 @@ final class HeapItems implements ItemSet {
         switch (due) {
             case READY -> byReadyTime = items;
             case TIME_OF_DAY -> byTimeOfDay = items;
+            case DELAY -> byDelay = items;
             case EXPIRY -> byExpiry = items;
         }
     }
 
     private TreePSet<StoredItem> byTime(Due due) {
-        return due == Due.READY ? byReadyTime : due == Due.EXPIRY ? byExpiry : byTimeOfDay;
+        return due == Due.READY ? byReadyTime : due == Due.EXPIRY ? byExpiry : due == Due.DELAY ? byDelay : byTimeOfDay;
     }
 
     void add(StoredItem item, Standing standing) {

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts between an item on disk and its {@link Row} in the {@link ItemIndex}. Snapshots store the tags and columns. */
 final class IndexEntry {
-    // The tags above those of the timers.
+    // The tags beside those of the timers.
     static final int DELIVERABLE = 8;
     static final int HELD_BACK = 16;
-    static final int UNREADY = (1 << Due.READY.timer) | (1 << Due.TIME_OF_DAY.timer);
+    static final int UNREADY = (1 << Due.READY.timer) | (1 << Due.TIME_OF_DAY.timer) | (1 << Due.DELAY.timer);
     static final int ANY = DELIVERABLE | HELD_BACK | UNREADY;
 
     /** It has failed since it went to disk, and the text of that is in its row. */
@@ -164,10 +164,17 @@ final class IndexEntry {
                 has(row, LEASE_HOLDS),
                 has(row, LEASE_HOLDS) ? (int) numbers[LEASE_MILLIS] : 0,
                 numbers[TIME] - (expiring ? numbers[TIME_TO_LIVE] : 0),
-                (row.tags() & (1 << Due.TIME_OF_DAY.timer)) != 0,
+                clockOf(row.tags()),
                 numbers[PUSHED_AT],
                 text(row, HOLDER),
                 extrasOf(row));
+    }
+
+    private static byte clockOf(int tags) {
+        if ((tags & (1 << Due.DELAY.timer)) != 0) {
+            return StoredItem.ELAPSED;
+        }
+        return (tags & (1 << Due.TIME_OF_DAY.timer)) != 0 ? StoredItem.TIME_OF_DAY : StoredItem.REPLICATED;
     }
 
     /** Returns the {@link StoredItem#readyAtNanos} of a row, without decoding the rest. */

@@ -15,15 +15,18 @@ import org.jspecify.annotations.Nullable;
  * anything by {@link #heldBytes}.
  */
 abstract sealed class PackedRows {
-    /** The lowest bits of the tags are those of the timers 0, 1 and 2. A row has at most one. */
-    static final int TIMER_TAGS = 7;
+    /** The number of the timer after 0, 1 and 2. Stored rows use the tags in between. */
+    static final int FOURTH_TIMER = 7;
+
+    /** The bits of the tags that have the numbers of the timers. A row has at most one. */
+    static final int TIMER_TAGS = 7 | 1 << FOURTH_TIMER;
 
     /** What {@link #tagsOf} returns for a key that no row has. */
     static final int ABSENT = -1;
 
     private static final int MOST_ROWS = 128;
     private static final int MOST_BYTES = 8 << 10;
-    private static final int NODE_BYTES = 80;
+    private static final int NODE_BYTES = 88;
 
     // Each is set only while its node is made.
     long first = Long.MAX_VALUE;
@@ -33,6 +36,7 @@ abstract sealed class PackedRows {
     private long earliest0 = Deadline.NEVER;
     private long earliest1 = Deadline.NEVER;
     private long earliest2 = Deadline.NEVER;
+    private long earliestFourth = Deadline.NEVER;
 
     /** The cache of {@link OldestReady}, which any thread may set. It takes the padding of a node. */
     int oldestAt;
@@ -51,19 +55,21 @@ abstract sealed class PackedRows {
 
     /** Returns the earliest time of this timer, or {@link Deadline#NEVER}. */
     final long earliest(int timer) {
-        return timer == 0 ? earliest0 : timer == 1 ? earliest1 : earliest2;
+        return timer == 0 ? earliest0 : timer == 1 ? earliest1 : timer == 2 ? earliest2 : earliestFourth;
     }
 
     final void noteTime(int rowTags, long time) {
         earliest0 = (rowTags & 1) == 0 ? earliest0 : Math.min(earliest0, time);
         earliest1 = (rowTags & 2) == 0 ? earliest1 : Math.min(earliest1, time);
         earliest2 = (rowTags & 4) == 0 ? earliest2 : Math.min(earliest2, time);
+        earliestFourth = (rowTags & 1 << FOURTH_TIMER) == 0 ? earliestFourth : Math.min(earliestFourth, time);
     }
 
     final void noteTimes(PackedRows rows) {
         earliest0 = Math.min(earliest0, rows.earliest0);
         earliest1 = Math.min(earliest1, rows.earliest1);
         earliest2 = Math.min(earliest2, rows.earliest2);
+        earliestFourth = Math.min(earliestFourth, rows.earliestFourth);
     }
 
     final void note(long lowest, long highest, int count, int theirTags) {
@@ -321,8 +327,8 @@ abstract sealed class PackedRows {
             }
             Leaf leaf = new Leaf(baseKey, base, replace(gone.start(), gone.end(), 0));
             Row common = (gone.tags() & TIMER_TAGS) == 0 ? null : base();
-            boolean wasEarliest =
-                    common != null && gone.number(common, 0) == earliest(Integer.numberOfTrailingZeros(gone.tags()));
+            boolean wasEarliest = common != null
+                    && gone.number(common, 0) == earliest(Integer.numberOfTrailingZeros(gone.tags() & TIMER_TAGS));
             if (!wasEarliest) {
                 leaf.noteTimes(this);
             }

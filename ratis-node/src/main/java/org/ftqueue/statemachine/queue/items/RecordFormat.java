@@ -74,7 +74,7 @@ public final class RecordFormat {
                 out.writeByte(item.excuses());
                 out.writeInt(item.leaseMillis());
             }
-            out.writeBoolean(item.byTimeOfDay());
+            out.writeByte(item.clock());
             out.writeLong(item.pushedAtMillis());
             SnapshotFormat.writeBytes(out, item.holder());
             write(out, item.extras());
@@ -97,7 +97,7 @@ public final class RecordFormat {
                     leaseHolds,
                     0,
                     readyAtNanos,
-                    false,
+                    StoredItem.REPLICATED,
                     0,
                     StoredItem.NOBODY,
                     ItemExtras.NONE);
@@ -114,10 +114,18 @@ public final class RecordFormat {
                 leaseHolds,
                 leaseMillis,
                 readyAtNanos,
-                in.readBoolean(),
+                readClock(in),
                 in.readLong(),
                 readHolder(in),
                 readExtras(in));
+    }
+
+    private static byte readClock(DataInputStream in) throws IOException {
+        byte clock = in.readByte();
+        if (clock < StoredItem.REPLICATED || clock > StoredItem.ELAPSED) {
+            throw new IOException("snapshot is damaged: an item waits for the clock " + clock);
+        }
+        return clock;
     }
 
     private void write(DataOutputStream out, Body body) throws IOException {

@@ -7,7 +7,7 @@ import org.ftqueue.wire.WireWriter;
  * The columns of one entry of {@link PackedRows}. It is encoded as its difference from a base with the same columns, so what
  * neighbours have in common takes no space. The arrays must not change.
  *
- * @param tags seven bits by which rows are found
+ * @param tags eight bits by which rows are found
  */
 @SuppressWarnings("ArrayRecordComponent") // Rows are told apart by their keys.
 record Row(long key, int tags, long[] numbers, byte[][] texts) {

@@ -44,7 +44,7 @@ final class RowReader {
     }
 
     int tags() {
-        return bytes[tagsAt];
+        return Byte.toUnsignedInt(bytes[tagsAt]);
     }
 
     long key(long baseKey) {

@@ -19,7 +19,7 @@ public final class TimeOfDay {
     private static final long LEVEL_3_CORRECTION_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     /** The year 2200, so that times of day fit a long in nanoseconds. */
-    private static final long LAST_MILLIS = 7_258_118_400_000L;
+    static final long LAST_MILLIS = 7_258_118_400_000L;
 
     private long millis = UNKNOWN;
 

@@ -361,7 +361,8 @@ public final class TrackedItems implements TrackedItemsView {
         if (item.isOnDisk()) {
             growingOnDisk += leases + expiring;
             changingTime += standing == Standing.UNREADY
-                            && (item.byTimeOfDay() || item.extras().expires())
+                            && (item.clock() != StoredItem.REPLICATED
+                                    || item.extras().expires())
                     ? sign
                     : 0;
         } else if (standing == Standing.HELD_BACK && groupingOf(item.number()).limitsSearches() && canWait(item)) {

@@ -119,6 +119,7 @@ final class Upcoming {
         addInTurn(TurnsAhead.ofLaterPriorities(turns), bytes / 2, items / 2);
         addInTurn(TurnsAhead.ofHeldGroups(turns, now.stampNanos() + soonNanos), bytes / 2, items / 2);
         add(delayed(Due.READY, now.stampNanos() + soonNanos, StoredItem.NO_NUMBER), bytes / 4, items / 4);
+        add(delayed(Due.DELAY, elapsedNanos(now) + soonNanos, StoredItem.NO_NUMBER), bytes / 4, items / 4);
         return this;
     }
 
@@ -130,6 +131,7 @@ final class Upcoming {
         long end = deliverable.hasNext() ? deliverable.next().number() : StoredItem.NO_NUMBER;
 
         add(delayed(Due.READY, now.stampNanos() + soonNanos, end), bytes, items);
+        add(delayed(Due.DELAY, elapsedNanos(now) + soonNanos, end), bytes, items);
         add(delayed(Due.TIME_OF_DAY, now.dayNanos() + soonNanos, end), bytes, items);
         if ((reach == Reach.KEPT ? tracked.inHeap() : tracked.onDisk()).count(Standing.HELD_BACK) > 0) {
             int heldBack = MOST_HELD_BACK / 4 * reach.quarters;
@@ -137,6 +139,10 @@ final class Upcoming {
             add(ItemsAhead.withFollowers(queue, ItemsAhead.tracked(queue, 0)), bytes, heldBack);
         }
         return this;
+    }
+
+    private long elapsedNanos(Moment now) {
+        return queue.elapsed().nanosAt(now.stampNanos());
     }
 
     private void addInTurn(Iterator<Long> numbers, long bytes, int count) {

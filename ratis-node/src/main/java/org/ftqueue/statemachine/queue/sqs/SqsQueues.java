@@ -132,7 +132,8 @@ public final class SqsQueues {
     /** Never rejects the change for a new queue, since one command has no more tags than a queue. */
     private Result change(Queue queue, SqsSetQueue set, long stampNanos) {
         Definition before = queue.sqs().definition();
-        Definition after = changed(before, set, queues.timeOfDay().millis());
+        Definition wanted = changed(before, set, queues.timeOfDay().millis());
+        Definition after = set.create() ? wanted : withoutShownRetention(before, wanted);
         if (after.tags().size() > SqsCommands.MAX_TAGS) {
             return new Result.Rejected(
                     Reason.MALFORMED, "a queue has at most " + SqsCommands.MAX_TAGS + " tags; remove some first");
@@ -145,6 +146,19 @@ public final class SqsQueues {
         queue.setSqs(sqs);
         set.redrive().ifPresent(queue::setOptions);
         return Result.DONE;
+    }
+
+    /** A queue without a retention period shows the default. A tool that writes back what it has read must not turn deletion on. */
+    private Definition withoutShownRetention(Definition before, Definition wanted) {
+        SqsAttribute period = SqsAttribute.RETENTION_PERIOD;
+        if (!queues.follows(LevelRule.SHOWN_RETENTION_STAYS_OFF)
+                || before.attributes().containsKey(period.title())
+                || !period.in(wanted.attributes()).equals(period.in(before.attributes()))) {
+            return wanted;
+        }
+        Map<String, String> attributes = new TreeMap<>(wanted.attributes());
+        attributes.remove(period.title());
+        return new Definition(attributes, wanted.tags(), wanted.createdMillis(), wanted.modifiedMillis());
     }
 
     private static Definition changed(Definition before, SqsSetQueue set, long dayMillis) {

@@ -201,9 +201,14 @@ public final class SqsReceives {
     }
 
     private boolean outlastsRetention(Handler.Call call, QueueView queue, Change change) {
-        return change.waitsLong()
-                && queues.held(change.lease()) != null
-                && queue.sqs().expiresWithin(change.lease().item(), call.stampNanos(), change.seconds());
+        StoredItem item = change.waitsLong() ? queues.held(change.lease()) : null;
+        return item != null
+                && queue.sqs()
+                        .expiresWithin(
+                                item.number(),
+                                call.stampNanos(),
+                                change.seconds(),
+                                queue.follows(LevelRule.RETENTION_FROM_READY));
     }
 
     /** Returns whether no other attempt has the leases that begin with this one. If one has, counts this attempt out. */

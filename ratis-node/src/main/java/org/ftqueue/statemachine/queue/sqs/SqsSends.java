@@ -148,7 +148,8 @@ public final class SqsSends {
         if (message.size() > sqs.number(SqsAttribute.MAXIMUM_MESSAGE_SIZE)) {
             return failed(Status.TOO_LARGE);
         } else if (message.waitsLong()
-                && sqs.expiresWithin(queue.pushed(), call.stampNanos(), message.delaySeconds())) {
+                && !queue.follows(LevelRule.RETENTION_FROM_READY)
+                && sqs.expiresWithin(queue.pushed(), call.stampNanos(), message.delaySeconds(), false)) {
             return failed(Status.OUTLASTS_RETENTION);
         } else if (message.deduplicationId().isEmpty()) {
             return push(call, queue, message);

@@ -16,6 +16,7 @@ import org.ftqueue.api.SqsCommands.SqsStartMove;
 import org.ftqueue.api.SqsReplies.MoveState;
 import org.ftqueue.api.SqsReplies.MoveTask;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
@@ -217,10 +218,18 @@ public final class SqsTasks {
 
     private Retention expire(Queue queue, long stampNanos) {
         long periodNanos = TimeUnit.SECONDS.toNanos(queue.sqs().number(SqsAttribute.RETENTION_PERIOD));
-        Retention retention = queue.sqs().retention().at(stampNanos, periodNanos, queue.pushed());
-        itemsLeft = cursor.expireBelow(queue, retention.expiredBelow(), itemsLeft);
-        return itemsLeft == 0 || ReadyItems.anyBelow(queue, retention.expiredBelow())
-                ? retention.dueAt(stampNanos + PAUSE_NANOS)
-                : retention;
+        boolean fromReady = queue.follows(LevelRule.RETENTION_FROM_READY);
+        Retention retention = queue.sqs().retention().at(stampNanos, periodNanos, queue.pushed(), fromReady);
+        boolean unfinished;
+        if (fromReady) {
+            RetentionSweep sweep = new RetentionSweep(cursor, queue, itemsLeft);
+            retention = sweep.run(retention, stampNanos - periodNanos);
+            itemsLeft = sweep.stepsLeft();
+            unfinished = sweep.isUnfinished(retention);
+        } else {
+            itemsLeft = cursor.expireBelow(queue, retention.expiredBelow(), itemsLeft);
+            unfinished = itemsLeft == 0 || ReadyItems.anyBelow(queue, retention.expiredBelow());
+        }
+        return unfinished ? retention.dueAt(stampNanos + PAUSE_NANOS) : retention;
     }
 }

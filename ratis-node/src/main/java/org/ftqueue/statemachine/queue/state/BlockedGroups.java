@@ -28,13 +28,14 @@ public final class BlockedGroups {
     /** Passes over at most so many groups, until the one whose turn it is can deliver. Returns how many it has passed. */
     public static int pass(Queue queue, long stampNanos, int most) {
         Turns turns = turnsOf(queue);
-        if (turns == null || (queue.missingChunk() == null && queue.tracked().nextNanos(Due.EXPIRY) > stampNanos)) {
+        long elapsedNanos = queue.elapsed().nanosAt(stampNanos);
+        if (turns == null || (queue.missingChunk() == null && queue.tracked().nextNanos(Due.EXPIRY) > elapsedNanos)) {
             return 0;
         }
         int passed = 0;
         for (FairGroup group = turns.next(); group != null && passed < most; group = turns.next(), passed++) {
             StoredItem first = queue.tracked().get(group.first());
-            boolean expired = first != null && first.expiresAtNanos() <= stampNanos;
+            boolean expired = first != null && first.expiresAtNanos() <= elapsedNanos;
             if (!expired && !queue.isMissing(group.first())) {
                 break;
             }

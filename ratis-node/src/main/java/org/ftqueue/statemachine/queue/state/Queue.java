@@ -12,6 +12,7 @@ import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
@@ -184,6 +185,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
                             hold.place(), item.body().retained(), stampNanos, item.pushedAtMillis(), item.extras()),
                     true);
             endHold(hold);
+            beginRetention(hold.place());
             return;
         }
         if (!item.extras().expires() && kind().usesList()) {
@@ -417,6 +419,18 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         relink(item, after, Standing.DELIVERABLE);
     }
 
+    /** As {@link #makeReady}, for an item that was never ready before. Its retention period begins. */
+    public void makeFirstReady(StoredItem item, StoredItem after) {
+        makeReady(item, after);
+        beginRetention(item.number());
+    }
+
+    private void beginRetention(long number) {
+        if (sqs.retention().countsAsReady(number)) {
+            sqs = sqs.with(sqs.retention().firstReadyNow(number));
+        }
+    }
+
     private void relink(StoredItem item, StoredItem after, Standing standing) {
         if (isTracked(item)) {
             tracked.replace(item, after, standing);
@@ -523,6 +537,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     @Override
     public boolean follows(LevelRule rule) {
         return rule.appliesAt(context.level);
+    }
+
+    @Override
+    public ElapsedTime elapsed() {
+        return context.elapsed;
     }
 
     /** Bytes of heap that it takes with all that it holds, and that time alone can add. */

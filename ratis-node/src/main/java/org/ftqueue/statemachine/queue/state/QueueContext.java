@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.state;
 
 import org.ftqueue.api.Level;
+import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
@@ -16,6 +17,7 @@ public final class QueueContext {
     /** Keeps done items out of {@link #totals}. Nobody reads it. */
     final Totals totalsOfDone = new Totals();
 
+    ElapsedTime elapsed = ElapsedTime.REPLICATED;
     BatchTable batches = BatchTable.EMPTY;
     HoldingDeadLetters holding = HoldingDeadLetters.NONE;
     EndWatcher watcher = EndWatcher.NONE;

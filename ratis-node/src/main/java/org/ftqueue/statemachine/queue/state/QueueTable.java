@@ -19,6 +19,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.Hold;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
@@ -72,10 +73,16 @@ public final class QueueTable {
             IdEra.Stored idEra,
             long lastChunkNumber,
             BatchTable batches,
-            SerialSet sent) {
+            SerialSet sent,
+            ElapsedTime elapsed) {
         /** Returns it with the serials, which a snapshot has further on. */
         public Header with(SerialSet serials) {
-            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, serials);
+            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, serials, elapsed);
+        }
+
+        /** Returns it with the elapsed time, which a snapshot has after the queues. */
+        public Header with(ElapsedTime time) {
+            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, sent, time);
         }
     }
 
@@ -240,6 +247,17 @@ public final class QueueTable {
 
     public Totals totals() {
         return context.totals;
+    }
+
+    public ElapsedTime elapsed() {
+        return context.elapsed;
+    }
+
+    /** Measures the outage before an entry with this replicated time and time of day. Does nothing below level 9. */
+    public void countOutage(long stampNanos, long dayMillis) {
+        if (follows(LevelRule.OUTAGES_COUNT)) {
+            context.elapsed = context.elapsed.after(stampNanos, dayMillis);
+        }
     }
 
     public TimeOfDay timeOfDay() {
@@ -479,7 +497,8 @@ public final class QueueTable {
                 context.idEra.freeze(),
                 lastChunkNumber,
                 context.batches,
-                sent);
+                sent,
+                context.elapsed);
     }
 
     public void restore(Header header) {
@@ -489,6 +508,7 @@ public final class QueueTable {
         sent = header.sent();
         lastChunkNumber = header.lastChunkNumber();
         context.timeOfDay.restore(header.dayMillis());
+        context.elapsed = header.elapsed();
         context.idEra.restore(header.idEra());
     }
 

@@ -11,6 +11,7 @@ import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.HeldGroups;
@@ -43,6 +44,9 @@ public interface QueueView {
 
     /** Returns whether the rule applies at the level that the cluster has by now. */
     boolean follows(LevelRule rule);
+
+    /** Returns the clock of times to live, with the outages that the cluster has had by now. */
+    ElapsedTime elapsed();
 
     /** Returns whether any tracked item can go to disk, and keep only an index entry in the heap. */
     default boolean indexes() {

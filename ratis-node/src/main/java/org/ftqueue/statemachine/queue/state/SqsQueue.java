@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.SqsAttribute;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsReplies.Definition;
@@ -75,11 +76,15 @@ public record SqsQueue(Definition definition, long purgedBelow, Retention retent
         return TimeUnit.SECONDS.toMillis(seconds == SqsCommands.OF_QUEUE ? number(otherwise) : seconds);
     }
 
-    /** Returns whether the retention period can delete the item with this number within so many seconds after {@code stampNanos}. */
-    public boolean expiresWithin(long number, long stampNanos, int seconds) {
+    /**
+     * Returns whether the retention period can delete the item with this number within so many seconds after {@code stampNanos}.
+     *
+     * @param fromReady whether the period begins when an item is first ready
+     */
+    public boolean expiresWithin(long number, long stampNanos, int seconds, boolean fromReady) {
         long periodNanos = TimeUnit.SECONDS.toNanos(number(SqsAttribute.RETENTION_PERIOD));
         return retention.dueNanos() != Deadline.NEVER
-                && retention.expiryNanos(number, stampNanos, periodNanos)
+                && retention.expiryNanos(number, stampNanos, periodNanos, fromReady)
                         <= stampNanos + TimeUnit.SECONDS.toNanos(seconds);
     }
 
@@ -115,15 +120,15 @@ public record SqsQueue(Definition definition, long purgedBelow, Retention retent
 
     // ---- snapshots
 
-    public void writeTo(DataOutputStream out) throws IOException {
+    public void writeTo(DataOutputStream out, Level level) throws IOException {
         WireWriter bytes = SqsCodec.definition(new WireWriter(256), definition).u64(purgedBelow);
-        retention.writeTo(bytes);
+        retention.writeTo(bytes, level);
         SqsCodec.tasks(bytes, moves.tasks()).u64(moves.endNumber()).u64(moves.dueNanos());
         SnapshotFormat.writeIdentity(out, moves.creator());
         SnapshotFormat.writeBytes(out, bytes.toByteArray());
     }
 
-    public static SqsQueue read(DataInputStream stream) throws IOException {
+    public static SqsQueue read(DataInputStream stream, Level level) throws IOException {
         Optional<Identity> creator = SnapshotFormat.readIdentity(stream);
         try {
             return new WireReader(SnapshotFormat.readBytes(stream, "SQS settings", Envelope.MAX_COMMAND_BYTES))
@@ -132,7 +137,7 @@ public record SqsQueue(Definition definition, long purgedBelow, Retention retent
                             in -> of(
                                     SqsCodec.definition(in),
                                     in.i64("purged below"),
-                                    Retention.read(in),
+                                    Retention.read(in, level),
                                     new MoveTasks(SqsCodec.tasks(in), creator, in.i64("end"), in.i64("due"))));
         } catch (WireException e) {
             throw new IOException("snapshot is damaged: " + e.getMessage(), e);

@@ -5,13 +5,13 @@ import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.items.QueueKind;
 
-/** The kinds of things that become due in a queue. All but {@link #TIME_OF_DAY} go by replicated time. */
+/** The kinds of things that become due in a queue. They go by replicated time, unless they name another clock. */
 public enum Timer {
-    /** A lease or a delay ends. */
+    /** A lease or a retry delay ends, or the delay of a push from below level 9. */
     UNREADY,
     /** An item that was pushed for a time of day becomes ready; in nanoseconds since 1970. */
     TIME_OF_DAY,
-    /** The time to live of a ready item ends. */
+    /** The time to live of a ready item ends; in elapsed time. */
     EXPIRY,
     /** The key of a push expires. */
     KEY,
@@ -23,7 +23,9 @@ public enum Timer {
     /** An SQS move task or retention period has its next step. */
     SQS,
     /** The oldest done items have been kept for their time. */
-    DONE;
+    DONE,
+    /** The delay of a push ends; in elapsed time. */
+    DELAY;
 
     /** Returns when the next thing of this kind is due in the queue, or {@link Deadline#NEVER}. */
     long dueNanos(QueueView queue) {
@@ -31,6 +33,7 @@ public enum Timer {
             case UNREADY -> queue.tracked().nextNanos(Due.READY);
             case TIME_OF_DAY -> queue.tracked().nextNanos(Due.TIME_OF_DAY);
             case EXPIRY -> queue.tracked().nextNanos(Due.EXPIRY);
+            case DELAY -> queue.tracked().nextNanos(Due.DELAY);
             case KEY -> queue.keys().firstEndNanos();
             case PACE -> queue.pace().wakeAtNanos();
             case GROUP_PACE -> queue.tracked().groupDueNanos();

@@ -45,11 +45,13 @@ final class Timers {
         }
     }
 
-    /** Returns the replicated time at which an item is due next if both clocks go on alike, or {@link Deadline#NEVER}. */
+    /** Returns the replicated time at which an item is due next if all clocks go on alike, or {@link Deadline#NEVER}. */
     long nextNanos(long nowNanos) {
         long dayNanos = of(Timer.TIME_OF_DAY).nextNanos();
+        long elapsedNanos =
+                Math.min(of(Timer.DELAY).nextNanos(), of(Timer.EXPIRY).nextNanos());
         long next = Math.min(
-                Math.min(of(Timer.UNREADY).nextNanos(), of(Timer.EXPIRY).nextNanos()),
+                Math.min(of(Timer.UNREADY).nextNanos(), queues.elapsed().stampOf(elapsedNanos)),
                 Math.min(of(Timer.PACE).nextNanos(), of(Timer.SQS).nextNanos()));
         next = Math.min(
                 next, Math.min(of(Timer.DONE).nextNanos(), queues.batches().nextNanos()));

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param id             null while the item has the place that it was pushed to, from which its id follows
  * @param attributeBytes how many of the stored bytes are attributes
  * @param largeBytes     how many of those, at their beginning, are tagged fields: large attributes of SQS, and checkpoints
- * @param ttlNanos       how long it may be ready without being delivered, {@link #NO_TTL}, or see {@link #suspendedUntil}
+ * @param ttlNanos       how long it may be ready without being delivered, plus the outages before that began; {@link #NO_TTL}, or see
+ *                       {@link #suspendedUntil}
  * @param failure        null if no attempt has failed
  * @param group          null if it is in none
  * @param firstReceivedMillis time of day at which an SQS program first received it; 0 if none has
@@ -61,7 +62,7 @@ public record ItemExtras(
         return ttlNanos > NO_TTL;
     }
 
-    /** Returns those of a leased item that would have expired at this replicated time. They keep it as a number below {@link #NO_TTL}. */
+    /** Returns those of a leased item that would have expired at this elapsed time. They keep it as a number below {@link #NO_TTL}. */
     public ItemExtras suspendedUntil(long nanos) {
         return withTtl(NO_TTL - 1 - nanos);
     }

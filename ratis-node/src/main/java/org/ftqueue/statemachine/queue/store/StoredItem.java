@@ -18,7 +18,7 @@ import org.ftqueue.statemachine.machine.HeapSize;
  * @param leaseHolds     whether the worker that got it last may still settle it
  * @param leaseMillis    length of that lease from its take or last extension; 0 if there is none, or that was below level 3
  * @param readyAtNanos   replicated time at which it is or was ready
- * @param byTimeOfDay    whether {@code readyAtNanos} is a time of day instead, since 1970; only while it is delayed
+ * @param clock          {@link #REPLICATED}; while the delay of its push lasts, {@code readyAtNanos} can be on another clock
  * @param pushedAtMillis time of day; 0 if it is not known
  * @param holder         who got it last, as it is sent; empty if the lease does not hold, or began below level 3
  */
@@ -32,10 +32,15 @@ public record StoredItem(
         boolean leaseHolds,
         int leaseMillis,
         long readyAtNanos,
-        boolean byTimeOfDay,
+        byte clock,
         long pushedAtMillis,
         byte[] holder,
         ItemExtras extras) {
+
+    // The clocks, as snapshots store them. With an enum, each record would take 8 bytes more.
+    public static final byte REPLICATED = 0;
+    public static final byte TIME_OF_DAY = 1;
+    public static final byte ELAPSED = 2;
 
     /** Stands for no holder. */
     public static final byte[] NOBODY = new byte[0];
@@ -76,7 +81,7 @@ public record StoredItem(
     /** Returns an item that was never delivered from its queue. */
     public static StoredItem of(long number, Body body, long readyAtNanos, long pushedAtMillis, ItemExtras extras) {
         return new StoredItem(
-                number, body, 0, 0, (byte) 0, false, 0, readyAtNanos, false, pushedAtMillis, NOBODY, extras);
+                number, body, 0, 0, (byte) 0, false, 0, readyAtNanos, REPLICATED, pushedAtMillis, NOBODY, extras);
     }
 
     /** Returns its body without the attributes. */
@@ -94,7 +99,30 @@ public record StoredItem(
         return leaseMillis == 0 ? 0 : readyAtNanos - TimeUnit.MILLISECONDS.toNanos(leaseMillis);
     }
 
-    /** Returns the time at which it expires, on the clock of {@code readyAtNanos}; the largest number if it never does. */
+    /** Returns whether {@code readyAtNanos} is a time of day, since 1970. */
+    public boolean byTimeOfDay() {
+        return clock == TIME_OF_DAY;
+    }
+
+    /** Returns whether an item that is not ready has never been. Its time to live has not begun then. */
+    public boolean awaitsDelayOfPush() {
+        return deliveries == 0 && extras.failure() == null;
+    }
+
+    /** Returns what a delayed item with a time to live has left of it when it is ready, given the sum of the outages so far. */
+    public long ttlOnceReadyNanos(long outageNanos) {
+        return awaitsDelayOfPush() ? extras.ttlNanos() : Math.max(0, extras.ttlNanos() - outageNanos);
+    }
+
+    /** Returns it with a time to live that ends at this elapsed time, or at once if that is before {@code readyAtNanos}. */
+    public StoredItem expiringAt(long elapsedNanos) {
+        return with(extras.withTtl(Math.max(0, elapsedNanos - readyAtNanos)));
+    }
+
+    /**
+     * Returns the elapsed time at which it expires; the largest number if it never does. While it {@link #awaitsDelayOfPush}, the time
+     * is on the clock of {@code readyAtNanos}.
+     */
     public long expiresAtNanos() {
         return extras.expires() ? readyAtNanos + extras.ttlNanos() : Long.MAX_VALUE;
     }
@@ -112,7 +140,7 @@ public record StoredItem(
                 true,
                 Math.toIntExact(lengthMillis),
                 nanos,
-                false,
+                REPLICATED,
                 pushedAtMillis,
                 by,
                 extras.withTtl(ItemExtras.NO_TTL));
@@ -129,7 +157,7 @@ public record StoredItem(
                 true,
                 Math.toIntExact(lengthMillis),
                 nanos,
-                false,
+                REPLICATED,
                 pushedAtMillis,
                 holder,
                 extras);
@@ -141,13 +169,24 @@ public record StoredItem(
                 ? extras.resumedAt(nanos)
                 : extras.withTtl(Math.max(ItemExtras.NO_TTL, extras.ttlNanos()));
         return new StoredItem(
-                number, body, deliveries, uncounted, excuses, false, 0, nanos, false, pushedAtMillis, NOBODY, after);
+                number,
+                body,
+                deliveries,
+                uncounted,
+                excuses,
+                false,
+                0,
+                nanos,
+                REPLICATED,
+                pushedAtMillis,
+                NOBODY,
+                after);
     }
 
-    /** Returns it without a lease, and ready at this time of day. */
-    public StoredItem delayedUntilTimeOfDay(long nanos) {
+    /** Returns it without a lease, and ready at this time on the clock {@link #TIME_OF_DAY} or {@link #ELAPSED}. */
+    public StoredItem delayedUntil(byte on, long nanos) {
         return new StoredItem(
-                number, body, deliveries, uncounted, excuses, false, 0, nanos, true, pushedAtMillis, NOBODY, extras);
+                number, body, deliveries, uncounted, excuses, false, 0, nanos, on, pushedAtMillis, NOBODY, extras);
     }
 
     /** Returns it with its last delivery not counted. */
@@ -170,7 +209,7 @@ public record StoredItem(
                 leaseHolds,
                 leaseMillis,
                 readyAtNanos,
-                byTimeOfDay,
+                clock,
                 pushedAtMillis,
                 holder,
                 extras);
@@ -201,7 +240,7 @@ public record StoredItem(
                 leaseHolds,
                 leaseMillis,
                 readyAtNanos,
-                byTimeOfDay,
+                clock,
                 pushedAtMillis,
                 holder,
                 extras);
@@ -218,7 +257,7 @@ public record StoredItem(
                 leaseHolds,
                 leaseMillis,
                 readyAtNanos,
-                byTimeOfDay,
+                clock,
                 pushedAtMillis,
                 holder,
                 other);

@@ -37,7 +37,7 @@ record DoneItem(StoredItem item, DoneNote note) {
                         false,
                         0,
                         0,
-                        false,
+                        StoredItem.REPLICATED,
                         stored.pushedAtMillis(),
                         StoredItem.NOBODY,
                         ItemExtras.of(

@@ -185,6 +185,22 @@ class LongWaitsTest implements SqsBackend {
     }
 
     @Test
+    void aDelayMayOutlastRetentionWhichBeginsAtItsEnd() {
+        machine.setLevel(Level.NINTH);
+        setAttribute("MessageRetentionPeriod", ofDays(2));
+        send(ofDays(5));
+        for (int hour = 0; hour < 6 * 24; hour++) {
+            pass(ofHours(1));
+        }
+        String handle = receive("ReceiptHandle").get(0);
+
+        assertInvalid(() -> hide(handle, ofHours(27)), "MessageRetentionPeriod");
+        hide(handle, ofHours(23));
+        pass(ofHours(23));
+        assertThat(receive("Body")).containsExactly("x");
+    }
+
+    @Test
     void aWaitThatAmazonAcceptsMayOutlastRetention() {
         machine.setLevel(Level.EIGHTH);
         setAttribute("MessageRetentionPeriod", Duration.ofMinutes(1));

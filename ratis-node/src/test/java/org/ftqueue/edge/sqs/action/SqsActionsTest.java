@@ -170,6 +170,37 @@ class SqsActionsTest implements SqsBackend {
     }
 
     @Test
+    void aKmsKeyOrAPolicyThatDeniesIsRefusedAndChangesNothing() {
+        String allow = "{\"Effect\":\"Allow\",\"Sid\":\"Deny\",\"Condition\":{\"StringEquals\":{\"Effect\":\"Deny\"}}}";
+        String deny = "{\"Action\":[\"sqs:*\"],\"Effect\":\"Deny\"}";
+        Map<String, String> harmless = Map.of(
+                "Policy", "{\"Statement\":[" + allow + "]}",
+                "KmsDataKeyReusePeriodSeconds", "300",
+                "SqsManagedSseEnabled", "true");
+        ask("SetQueueAttributes", Map.of("QueueUrl", "q", "Attributes", harmless));
+        ask("CreateQueue", Map.of("QueueName", "plain", "Attributes", Map.of("KmsMasterKeyId", "", "Policy", "")));
+
+        for (Map<String, String> refused : List.of(
+                Map.of("KmsMasterKeyId", "alias/aws/sqs"),
+                Map.of("Policy", "{\"Statement\":" + deny + "}"),
+                Map.of("Policy", "{\"Statement\":[" + allow + "," + deny + "]}"))) {
+            assertFails(
+                    SqsError.INVALID_ATTRIBUTE_VALUE,
+                    "SetQueueAttributes",
+                    Map.of("QueueUrl", "q", "Attributes", refused));
+            assertFails(
+                    SqsError.INVALID_ATTRIBUTE_VALUE, "CreateQueue", Map.of("QueueName", "new", "Attributes", refused));
+        }
+
+        assertFails(SqsError.QUEUE_DOES_NOT_EXIST, "GetQueueUrl", Map.of("QueueName", "new"));
+        assertThat(ask("GetQueueAttributes", Map.of("QueueUrl", "q", "AttributeNames", List.of("All")))
+                        .object("Attributes")
+                        .asTexts())
+                .containsAllEntriesOf(harmless)
+                .doesNotContainKey("KmsMasterKeyId");
+    }
+
+    @Test
     void aFifoBatchFailsAsAWholeIfAnEntryLacksItsGroupOrItsDeduplicationId() {
         Map<String, String> good =
                 Map.of("Id", "a", "MessageBody", "a", "MessageGroupId", "g", "MessageDeduplicationId", "a");
@@ -375,7 +406,7 @@ class SqsActionsTest implements SqsBackend {
                         "DelaySeconds",
                         "0",
                         "KmsMasterKeyId",
-                        "k",
+                        "",
                         "RedriveAllowPolicy",
                         "",
                         "RedrivePolicy",

@@ -15,10 +15,10 @@ class SqsQueueTest {
         MoveTask task = new MoveTask(1, Optional.empty(), 0, 0, 5, 0, MoveState.RUNNING, "");
         SqsQueue reset = SqsQueue.NONE
                 .with(MoveTasks.NONE.started(task, Identity.UNKNOWN, 5, 10))
-                .with(new Retention(List.of(new Retention.Mark(1, 5)), 3, 20))
+                .with(new Retention(List.of(new Retention.Mark(1, 5, 4)), 3, 2, 1, 20))
                 .withoutProgress();
         assertThat(reset.moves().newest().state()).isEqualTo(MoveState.CANCELLED);
-        assertThat(reset.retention()).isEqualTo(new Retention(List.of(), 0, 20));
+        assertThat(reset.retention()).isEqualTo(new Retention(List.of(), 0, 0, 0, 20));
         assertThat(reset.dueNanos()).isEqualTo(20);
     }
 }

@@ -49,7 +49,10 @@ public final class RestoreNotes {
                     + " days, and this backup is older; delete the jobs that must not repeat before workers get them");
         }
         lines.add(
-                "delays, leases and times to live continue where they stood; each schedule pushes once for its missed times");
+                state.countsOutages()
+                        ? "leases and retry delays continue where they stood; the backup's age counts for delays of pushes, times to live and access keys"
+                        : "delays, leases and times to live continue where they stood");
+        lines.add("each schedule pushes once for its missed times");
         lines.add("a schedule is paused only if it was paused in the backup; 'ftq schedule list' shows that");
         lines.add(
                 "access keys, certificates and rights that were revoked since then are valid again; revoke them again");
@@ -77,8 +80,9 @@ public final class RestoreNotes {
     }
 
     private static List<String> keys(Replica state) {
+        long outageMillis = state.restoredQueues().outageUntil(Instant.now()).toMillis();
         List<String> lines = state.restoredKeys().stream()
-                .filter(key -> key.leftMillis().orElse(Long.MAX_VALUE) > 0)
+                .filter(key -> key.leftMillis().orElse(Long.MAX_VALUE) > outageMillis)
                 .map(key -> "  " + key.id() + " of " + ShellWord.of(key.name()))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (!lines.isEmpty()) {
@@ -103,7 +107,7 @@ public final class RestoreNotes {
 
     /** Returns warnings that name the jobs which end during the pause. */
     private static List<String> endingJobs(Replica state) {
-        List<EndingJobs> all = state.restoredQueues().endingJobs();
+        List<EndingJobs> all = state.restoredQueues().endingJobs(Instant.now());
         List<String> lines = new ArrayList<>(
                 all.stream().limit(MOST_WARNINGS).map(RestoreNotes::warning).toList());
         if (all.size() > MOST_WARNINGS) {
@@ -122,7 +126,13 @@ public final class RestoreNotes {
         return switch (jobs.fate()) {
             case LAST_LEASE -> warning(jobs, "become dead letters when their last lease expires", retry);
             case EXPIRED -> warning(jobs, "become dead letters when their time to live ends", retry);
-            case DROPPED -> warning(jobs, "are dropped when their time to live ends", export);
+            case DROPPED ->
+                warning(
+                        jobs,
+                        "are dropped when their time to live ends",
+                        jobs.firstAfter().isZero()
+                                ? "the queue has --drop-expired, so those that have expired since the backup go at the start"
+                                : export);
             case RETENTION -> warning(jobs, "are dropped when their retention period ends", export);
         };
     }
