@@ -200,6 +200,9 @@ final class AccessRun {
             allowed = batches.has(caller, Right.READ, show.name());
         } else if (query instanceof Query.ListGroups list) {
             allowed = has(caller, Right.READ, list.queue());
+            Query hold = new Query.HoldOfGroup(list.queue(), Label.of("unused"));
+            boolean mayAsk = allowed || has(caller, Right.TAKE, list.queue());
+            check(caller, hold, mayAsk, now(guarded, hold, caller), now(open, hold, null), seen);
         } else if (query instanceof Query.Describe describe) {
             allowed = has(caller, Right.READ, describe.queue());
         } else {
