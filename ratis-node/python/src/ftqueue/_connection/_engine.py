@@ -400,7 +400,7 @@ class ItemWait(NodeWait):
         self.throttled = False
         #: The last rejection, if it was that of a stalled queue.
         self.stall: RejectedError | None = None
-        #: The hint of the last rejection, if it was that of a paused queue, or of groups that are paused or wait for an earlier job.
+        #: The hint of the last rejection, if it was that of a pause, or of groups that wait for an earlier job.
         self.pause = ""
         #: The pop or take that may have got items.
         self._attempted: Command[Any] | None = None

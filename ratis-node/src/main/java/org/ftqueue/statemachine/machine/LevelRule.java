@@ -129,11 +129,9 @@ public enum LevelRule {
     /** A queue that SQS has created has the setting {@code skipDead}, from its creation or from the raise to this level. */
     SQS_QUEUES_SKIP_DEAD(Level.NINTH),
 
-    // Level 9: groups.
     /** A dead letter keeps its place in its ordered group, and returns to it. Snapshots store these places. */
     DEAD_LETTER_HOLDS_GROUP(Level.NINTH, "an item with a group that becomes a dead letter"),
 
-    // Level 9: batches and schedules.
     /** A batch whose follow-up is rejected notes since when, and counts towards the limit on batches only for its own queue. */
     BLOCKED_BATCHES_LIMIT_OWN_QUEUE(Level.NINTH, "blocked batches and the limit on unfinished batches"),
     /** The last due time of a schedule is pushed later if its push was rejected. Before, it was skipped. */
@@ -141,16 +139,12 @@ public enum LevelRule {
     /** A queue with a schedule or with kept jobs is not empty for a destroy. */
     SCHEDULES_AND_KEPT_JOBS_PREVENT_DESTROY(Level.NINTH, "`queue destroy` without `--force`"),
 
-    // Level 9: times.
     /** The delay of a push, a time to live and the lifetime of an access key go by elapsed time. Before, they went by replicated time. */
     OUTAGES_COUNT(Level.NINTH, "an outage, or the age of a restored backup"),
     /** The retention period counts from when an item first becomes ready. Before, it counted from the item's arrival. */
     RETENTION_FROM_READY(Level.NINTH, "SQS: the retention period of a delayed job"),
     /** Writing back the retention period that a queue without one shows changes nothing. Before, it turned deletion on. */
-    SHOWN_RETENTION_STAYS_OFF(Level.NINTH, "SQS: `SetQueueAttributes` with the default retention period"),
-
-// Level 9: pushes and results.
-;
+    SHOWN_RETENTION_STAYS_OFF(Level.NINTH, "SQS: `SetQueueAttributes` with the default retention period");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;
