@@ -60,6 +60,7 @@ class Obstacle(Enum):
     GROUPS = 5
     STALLED = 6
     PAUSED_GROUP = 7
+    HELD_GROUP = 8
 
 
 @dataclass(frozen=True)

@@ -330,7 +330,7 @@ def close_all() -> None:
         engine.close()
 
 
-_LEAVING_JOBS = (Obstacle.PAUSED, Obstacle.PAUSED_GROUP, Obstacle.GROUPS)
+_LEAVING_JOBS = (Obstacle.PAUSED, Obstacle.PAUSED_GROUP, Obstacle.HELD_GROUP)
 _THROTTLING = (Obstacle.RATE, Obstacle.MAX_LEASED, Obstacle.SEARCHING)
 
 
@@ -400,7 +400,7 @@ class ItemWait(NodeWait):
         self.throttled = False
         #: The last rejection, if it was that of a stalled queue.
         self.stall: RejectedError | None = None
-        #: The hint of the last rejection, if it was that of a pause, or of groups that wait for an earlier job.
+        #: The hint of the last rejection, if it was that of a pause, or of a group that a dead letter holds.
         self.pause = ""
         #: The pop or take that may have got items.
         self._attempted: Command[Any] | None = None

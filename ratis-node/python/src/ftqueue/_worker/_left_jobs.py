@@ -11,7 +11,7 @@ log = logging.getLogger("ftqueue")
 
 
 async def report(engine: Engine, queues: list[commands.Queue], pause: str) -> None:
-    """Logs each queue in which jobs may wait. `pause` is the hint of the last take, if that met a pause or a waiting group.
+    """Logs each queue in which jobs may wait. `pause` is the hint of the last take, if that met a pause or a held group.
 
     The refusal of a take from several queues names none of them, so their ready jobs are counted; the right `take` allows that.
     """

@@ -23,6 +23,8 @@ _WAIT_TO_BE_ALONE = (5_000, 40_000)
 _CRASHES_UNTIL_ALONE, _FIRST_ALONE = 2, 60_000
 #: The jobs that still run may wait for the suspect. So it starts beside them after so many returns; each crash doubles that.
 _FIRST_MOST_RETURNS = 3
+#: Ordinary failures count as possible crashes too, so without this bound a healthy job could wait for days.
+_MOST_RETURNS = 12
 #: Other jobs get so many times as long as a suspect has held them up.
 _OTHERS_SHARE = 4
 
@@ -133,7 +135,8 @@ def _wait_to_be_alone(job: Deliveries, wait: Wait) -> Decision:
     limit = _doubled(job, *_WAIT_TO_BE_ALONE)
     if not wait.futile and wait.waited < limit:
         return Decision(Action.WAIT, limit - wait.waited)
-    action = Action.GIVE_BACK if job.uncounted < _FIRST_MOST_RETURNS << _doublings(job.counted - 1) else Action.START
+    most_returns = min(_FIRST_MOST_RETURNS << _doublings(job.counted - 1), _MOST_RETURNS)
+    action = Action.GIVE_BACK if job.uncounted < most_returns else Action.START
     return Decision(action, max(_FIRST_ALONE, _OTHERS_SHARE * limit))
 
 

@@ -33,7 +33,7 @@ public final class RejectionHints {
     private static final String SEARCHING =
             "' is still searching for an item that no earlier item of its group holds back";
     private static final String GROUPS = "' waits for an earlier item of its group, which is leased or delayed";
-    private static final String HELD_GROUPS =
+    private static final String HELD_GROUP =
             "' waits for an earlier item of its group, which is leased, delayed or a dead letter; 'ftq queue show' names the dead letter";
     private static final String PAUSED_GROUP = "' is in a paused group; 'ftq group resume' ends a pause";
     private static final String STALLED =
@@ -63,11 +63,6 @@ public final class RejectionHints {
 
     private RejectionHints() {}
 
-    /** Returns the hint for {@link Obstacle#GROUPS} in a queue of which a dead letter holds a group. */
-    public static String ofHeldGroups(Label label) {
-        return "each ready item of queue '" + label + HELD_GROUPS;
-    }
-
     /**
      * Returns the hint of a queue that delivers nothing.
      *
@@ -81,6 +76,7 @@ public final class RejectionHints {
             case MAX_LEASED -> queue + MAX_LEASED + " " + value;
             case SEARCHING -> queue + SEARCHING;
             case GROUPS -> "each ready item of " + queue + GROUPS;
+            case HELD_GROUP -> "each ready item of " + queue + HELD_GROUP;
             case PAUSED_GROUP -> "each ready item of " + queue + PAUSED_GROUP;
             case STALLED -> queue + "' is stalled: no node that answers has a valid copy of chunk " + value + STALLED;
         };
@@ -207,7 +203,8 @@ public final class RejectionHints {
                 case RATE -> withoutValue.endsWith(RATE);
                 case MAX_LEASED -> withoutValue.endsWith(MAX_LEASED);
                 case SEARCHING -> hint.endsWith(SEARCHING);
-                case GROUPS -> hint.endsWith(GROUPS) || hint.endsWith(HELD_GROUPS);
+                case GROUPS -> hint.endsWith(GROUPS);
+                case HELD_GROUP -> hint.endsWith(HELD_GROUP);
                 case PAUSED_GROUP -> hint.endsWith(PAUSED_GROUP);
                 case STALLED -> hint.endsWith(STALLED);
             };

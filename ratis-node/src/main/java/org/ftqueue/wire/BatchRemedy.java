@@ -13,7 +13,7 @@ public final class BatchRemedy {
             return "fix that cause, and the cluster pushes the follow-up; " + remove;
         }
         String cure = batch.failed() > 0
-                ? "retry its dead members with 'ftq queue retry LABEL --all'"
+                ? "retry its dead members with 'ftq queue retry LABEL --all', where LABEL is the members' queue"
                 : "let its members finish, and close it";
         return cure + "; " + SuggestedCommand.of("batch close --always", batch.name())
                 + " pushes the follow-up anyway, and " + remove;

@@ -17,7 +17,9 @@ public interface RejectionDetail {
         /** The next items are in a chunk that no node has. An operator must act. */
         STALLED,
         /** Each ready item is in a paused group of a fair queue. */
-        PAUSED_GROUP;
+        PAUSED_GROUP,
+        /** As {@link #GROUPS}, and a dead letter holds at least one group of the queue. An operator must act. */
+        HELD_GROUP;
 
         /** Returns whether a worker that ends with an empty queue should wait for this obstacle to pass. */
         public boolean throttles() {

@@ -25,7 +25,7 @@ final class LeftJobs {
             Requests client, List<QueueRef> queues, Outcome.Rejected lastTake, Consumer<String> warning) {
         if (queues.size() == 1) {
             Obstacle obstacle = lastTake.detail(Obstacle.class).orElse(null);
-            if (obstacle == Obstacle.PAUSED || obstacle == Obstacle.PAUSED_GROUP || obstacle == Obstacle.GROUPS) {
+            if (obstacle == Obstacle.PAUSED || obstacle == Obstacle.PAUSED_GROUP || obstacle == Obstacle.HELD_GROUP) {
                 warning.accept("the worker ends, although jobs may wait: " + lastTake.hint());
             }
             return CompletableFuture.completedFuture(null);

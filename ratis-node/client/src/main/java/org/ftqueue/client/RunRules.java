@@ -29,6 +29,9 @@ final class RunRules {
     /** The jobs that still run may wait for the suspect. So it starts beside them after so many returns; each crash doubles that. */
     private static final long FIRST_MOST_RETURNS = 3;
 
+    /** Ordinary failures count as possible crashes too, so without this bound a healthy job could wait for days. */
+    private static final long MOST_RETURNS = 12;
+
     /** Other jobs get so many times as long as a suspect has held them up. */
     private static final int OTHERS_SHARE = 4;
 
@@ -148,7 +151,9 @@ final class RunRules {
             return new Decision(Action.WAIT, limitMillis - wait.waitedMillis);
         }
         return new Decision(
-                job.uncounted < FIRST_MOST_RETURNS << doublings(job.counted - 1) ? Action.GIVE_BACK : Action.START,
+                job.uncounted < Math.min(FIRST_MOST_RETURNS << doublings(job.counted - 1), MOST_RETURNS)
+                        ? Action.GIVE_BACK
+                        : Action.START,
                 Math.max(FIRST_ALONE_MILLIS, OTHERS_SHARE * limitMillis));
     }
 

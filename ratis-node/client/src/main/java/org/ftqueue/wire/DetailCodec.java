@@ -17,7 +17,8 @@ public final class DetailCodec {
             Obstacle.SEARCHING,
             Obstacle.GROUPS,
             Obstacle.STALLED,
-            Obstacle.PAUSED_GROUP);
+            Obstacle.PAUSED_GROUP,
+            Obstacle.HELD_GROUP);
 
     private static final int QUEUE_FULL = 16;
     private static final int COPY_PROGRESS = 17;

@@ -55,21 +55,10 @@ public record EndingJobs(Label queue, Fate fate, long count, List<ItemId> exampl
                                 queue,
                                 queue.settings().dropExpired() ? Fate.DROPPED : Fate.EXPIRED,
                                 item -> item.extras().expires()
-                                        ? item.expiresAtNanos() - nowOfExpiry(queue, item, nowNanos, dayNanos, elapsed)
+                                        ? item.expiresAtNanos() - queue.nowOfExpiry(item, nowNanos, dayNanos, elapsed)
                                         : Deadline.NEVER),
                         retained(queue, nowNanos))
                 .filter(jobs -> jobs.count() > 0);
-    }
-
-    private static long nowOfExpiry(
-            QueueView queue, StoredItem item, long nowNanos, long dayNanos, ElapsedTime elapsed) {
-        if (item.byTimeOfDay()) {
-            return dayNanos;
-        }
-        boolean delayedBelowLevelNine = item.clock() == StoredItem.REPLICATED
-                && item.awaitsDelayOfPush()
-                && queue.tracked().stateOf(item) == ItemState.DELAYED;
-        return delayedBelowLevelNine ? nowNanos : elapsed.nanosAt(nowNanos);
     }
 
     private static EndingJobs tracked(QueueView queue, Fate fate, ToLongFunction<StoredItem> nanosLeft) {

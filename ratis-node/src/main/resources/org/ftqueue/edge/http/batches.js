@@ -26,7 +26,7 @@ const followUp = ({ queue, followUp: item, parent, timedOut, failure, blockedByM
   ...(parent ? [', in batch ', batchLink(parent)] : []),
   timedOut && !blockedByMembers ? make('div', { className: 'reason' }, 'The batch ran out of time.') : '',
   failure ? make('div', { className: 'reason' }, visibleLine(failure)) : '',
-  blockedByMembers ? make('div', { className: 'zero' }, 'It goes on when it is closed and all members are done. Retry the dead ones.') : ''];
+  blockedByMembers ? make('div', { className: 'zero' }, 'It goes on when it is closed and all members are done. Retry any dead ones.') : ''];
 
 const button = (text, onclick) => make('button', { type: 'button', className: 'change', onclick }, text);
 

@@ -174,6 +174,23 @@ class HeldGroupsTest {
     }
 
     @Test
+    void itemsThatWaitForSpaceAmongTheDeadLettersKeepTheHeapOfTheirHolds() {
+        queue.apply(new QueueCommand.SetOptions(JOBS, new QueueOptions(1, Optional.empty())));
+        queue.apply(Rig.create("jobs.dead"));
+        queue.apply(new QueueCommand.Push(DEAD, List.of(Item.of("old"))));
+        queue.set(DEAD, "maxItems", 1L);
+        IntStream.range(0, 500).forEach(each -> queue.push("g" + each, each, 1));
+        queue.take(500).forEach(item -> queue.apply(new QueueCommand.Reject(item.lease())));
+        queue.set(DEAD, "maxItems", 0L);
+        long reserved = queue.machine.heldBytes();
+
+        pass(queue, 2);
+
+        assertThat(queue.machine.departed(Departure.DEAD_LETTERED)).isEqualTo(500);
+        assertThat(queue.machine.heldBytes()).isLessThanOrEqualTo(reserved);
+    }
+
+    @Test
     void aReturnedItemStartsWithItsFirstDeliveryAndNoEarlierLeaseSettlesIt() {
         List<Lease> earlier = new ArrayList<>(List.of(failFirstOfThree()));
         for (int round = 0; round < 3; round++) {

@@ -6,6 +6,7 @@ import static org.ftqueue.statemachine.queue.PagedQueue.HOUR_MILLIS;
 import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,20 @@ class UniqueJobsTest extends JobScenario {
         queue.apply(Rig.create("jobs"));
         Push again = new Push(QueueRef.of(Label.of("jobs")), List.of(Item.of("c")), UNIQUE);
         assertThat(QueueReplies.decodeNumber(queue.apply(again))).isOne();
+    }
+
+    @Test
+    void aJobThatHasExpiredInAnOutageAbsorbsNoPushWhileItWaitsForItsRemoval() {
+        PushOptions shortLived = NONE.inGroup(Label.of("g")).expiringAfter(40_000);
+        Label key = Label.of("outage");
+        queue.set(JOBS, "fair", true);
+        queue.apply(new Push(JOBS, Collections.nCopies(2_000, Item.of("earlier")), shortLived));
+        ItemId expired = push("first", shortLived.uniqueBy(key));
+
+        queue.machine.countOutage(queue.nowNanos, RandomCommands.FIRST_DAY_MILLIS);
+        queue.machine.countOutage(queue.nowNanos, RandomCommands.FIRST_DAY_MILLIS + 42_000);
+
+        assertThat(push("second", NONE.inGroup(Label.of("g")).uniqueBy(key))).isNotEqualTo(expired);
     }
 
     /** sidekiq-unique-jobs 756: a cleaner removes the lock of a job that still waits. */

@@ -26,7 +26,10 @@ record UniquePushes(QueueTable queues, ItemStore store, RunningJobs running) {
         StoredItem item = queue.tracked().existing(number);
         boolean restored = queues.follows(LevelRule.RESTORE_FREES_UNIQUE_KEYS)
                 && queue.idOf(item).era() != queues.idEra().tag();
-        return restored || item.extras().failure() != null || item.expiresAtNanos() <= stampNanos ? null : item;
+        long nowNanos = queues.follows(LevelRule.OUTAGES_COUNT)
+                ? queue.nowOfExpiry(item, stampNanos, queues.timeOfDay().nanos(), queues.elapsed())
+                : stampNanos;
+        return restored || item.extras().failure() != null || item.expiresAtNanos() <= nowNanos ? null : item;
     }
 
     /** Returns null if the queue may have one more key. */

@@ -73,9 +73,7 @@ public enum Next {
                 "the heap or the disk has no space for more than " + queue.mostHeldBack()
                         + " items behind blocked groups; until these go on, " + SEARCHING.hint(queue);
             case HELD_BACK ->
-                queue.heldGroups().size() > 0
-                        ? RejectionHints.ofHeldGroups(label)
-                        : RejectionHints.of(Obstacle.GROUPS, label, "");
+                RejectionHints.of(queue.heldGroups().size() > 0 ? Obstacle.HELD_GROUP : Obstacle.GROUPS, label, "");
             case EMPTY -> "queue '" + label + "' is empty";
         };
     }

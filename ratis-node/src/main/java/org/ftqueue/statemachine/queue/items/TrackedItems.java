@@ -49,6 +49,9 @@ public final class TrackedItems implements TrackedItemsView {
     /** The {@link #orderedLeases} of the items without a group. */
     private int ungroupedLeases;
 
+    /** How many have a group, and are leased or delayed after a delivery. Time alone can make each a dead letter. */
+    private int groupedAttempts;
+
     /** How many have a time to live, ready or not. */
     private int withTtl;
 
@@ -80,6 +83,7 @@ public final class TrackedItems implements TrackedItemsView {
         copy.waitingBytes = waitingBytes;
         copy.leased = leased;
         copy.ungroupedLeases = ungroupedLeases;
+        copy.groupedAttempts = groupedAttempts;
         copy.withTtl = withTtl;
         copy.growingOnDisk = growingOnDisk;
         copy.changingTime = changingTime;
@@ -185,7 +189,7 @@ public final class TrackedItems implements TrackedItemsView {
 
     @Override
     public long bytesOfFurtherHolds() {
-        return heldGroups.bytesOfFurther(leased - ungroupedLeases);
+        return heldGroups.bytesOfFurther(groupedAttempts);
     }
 
     @Override
@@ -357,6 +361,11 @@ public final class TrackedItems implements TrackedItemsView {
         int expiring = item.extras().expires() ? sign : 0;
         bytes += (long) sign * item.body().length();
         leased += leases;
+        groupedAttempts += standing == Standing.UNREADY
+                        && item.deliveries() > 0
+                        && item.extras().group() != null
+                ? sign
+                : 0;
         withTtl += expiring;
         if (item.isOnDisk()) {
             growingOnDisk += leases + expiring;

@@ -20,7 +20,7 @@ public interface TrackedItemsView {
 
     HeldGroups heldGroups();
 
-    /** Returns the bytes of heap that the holds would take, if all leased items of an ordered queue became dead letters. */
+    /** Returns the bytes of heap that the holds would take, if all leased and retried items of an ordered queue became dead letters. */
     long bytesOfFurtherHolds();
 
     QueueKind kind();

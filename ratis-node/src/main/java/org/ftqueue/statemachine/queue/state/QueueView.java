@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueOptions;
@@ -85,6 +86,17 @@ public interface QueueView {
 
     default Groups groups() {
         return tracked().groups();
+    }
+
+    /** Returns the present time on the clock of an item's {@link StoredItem#expiresAtNanos}. */
+    default long nowOfExpiry(StoredItem item, long stampNanos, long dayNanos, ElapsedTime elapsed) {
+        if (item.byTimeOfDay()) {
+            return dayNanos;
+        }
+        boolean delayedBelowLevelNine = item.clock() == StoredItem.REPLICATED
+                && item.awaitsDelayOfPush()
+                && tracked().stateOf(item) == ItemState.DELAYED;
+        return delayedBelowLevelNine ? stampNanos : elapsed.nanosAt(stampNanos);
     }
 
     /** Returns the groups that wait for a dead letter. */

@@ -108,7 +108,7 @@ final class ItemSample {
         Optional<String> told = field.progress().flatMap(progress -> ResultWait.refusal(progress, lease));
         if (told.isEmpty()) {
             reports += field.checksum();
-            reportsByJob.put(item.number(), (long) field.checksum());
+            reportsByJob.put(item.number(), field.checksum());
         } else if (refusedNumber == StoredItem.NO_NUMBER) {
             refusedNumber = item.number();
             refusal = told.get();

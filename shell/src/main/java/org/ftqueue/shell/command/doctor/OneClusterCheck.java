@@ -44,6 +44,6 @@ record OneClusterCheck(Supplier<ClusterView> look) implements Check {
         return List.of(
                 nodes.size() == founded
                         ? ok(found)
-                        : warning(found, "start a majority of the nodes; the first leader founds the cluster"));
+                        : warning(found, "start all nodes; the first leader founds the cluster"));
     }
 }
