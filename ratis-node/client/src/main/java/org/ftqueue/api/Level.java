@@ -45,8 +45,7 @@ public record Level(int number, String since) {
     public static final Level NEWEST = NINTH;
 
     /** All levels that this version knows, in ascending order. */
-    public static final List<Level> KNOWN =
-            List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH);
+    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH);
 
     private static final int HIGHEST = 0xFFFF;
 
