@@ -68,10 +68,12 @@ final class GroupOrderCheck {
             long arrival = arrivals.getOrDefault(row.value(), Long.MAX_VALUE);
             records.group(row.value())
                     .map(group -> new Line(records.home(row.value()), group))
-                    .filter(line ->
-                            lastKnown.containsKey(line) && lastKnown.get(line).arrival() > arrival)
-                    .ifPresent(line -> overtaken(
-                            line, event + " still found the dead letter " + row.value(), lastKnown.get(line)));
+                    .ifPresent(line -> {
+                        Delivered last = lastKnown.get(line);
+                        if (last != null && last.arrival() > arrival) {
+                            overtaken(line, event + " still found the dead letter " + row.value(), last);
+                        }
+                    });
         }
     }
 

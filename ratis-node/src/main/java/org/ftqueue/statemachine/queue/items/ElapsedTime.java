@@ -80,7 +80,11 @@ public record ElapsedTime(long outageMillis, long originMillis, long behindSince
         out.writeLong(behindSinceNanos);
     }
 
-    /** @throws IOException also if the snapshot is damaged */
+    /**
+     * Reads what {@link #writeTo} has written.
+     *
+     * @throws IOException also if the snapshot is damaged
+     */
     public static ElapsedTime read(DataInputStream in) throws IOException {
         ElapsedTime time = new ElapsedTime(in.readLong(), in.readLong(), in.readLong());
         if (time.outageMillis < 0 || time.outageMillis > MOST_OUTAGE_MILLIS) {
