@@ -18,6 +18,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
@@ -234,6 +235,8 @@ class BinaryAccessTest {
                 && QueueOps.decodeCommand(request.bytes()) instanceof QueueCommand.Configure change
                 && change.singleOptions().deadLetters().isPresent()) {
             return table.needs("set-options").allows(held);
+        } else if (operation.equals("push") && QueueOps.decodeCommand(request.bytes()) instanceof RememberedPush) {
+            return table.needs("push").allows(held) && table.needs("take").allows(held);
         }
         return table.needs(request.machine() == Machine.CHAT ? "all that begin with `chat-`" : operation)
                 .allows(held);
