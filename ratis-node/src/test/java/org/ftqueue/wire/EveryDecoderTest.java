@@ -40,6 +40,7 @@ class EveryDecoderTest {
             "ChatCodec.adds",
             "ChatCodec.createsAccount",
             "TaskName.of",
+            "TransactionOps.isTransaction",
             "RequestList.wantsDetails",
             "MemberChange.isOne",
             "MemberChange.decode");
