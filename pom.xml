@@ -582,6 +582,7 @@
               <include>org/ftqueue/api/Attributes.java</include>
               <include>org/ftqueue/api/BatchDefinition.java</include>
               <include>org/ftqueue/api/BatchInfo.java</include>
+              <include>org/ftqueue/api/CallDigest.java</include>
               <include>org/ftqueue/api/ChatCommand.java</include>
               <include>org/ftqueue/api/ChatRules.java</include>
               <include>org/ftqueue/api/Checkpoints.java</include>
@@ -590,6 +591,7 @@
               <include>org/ftqueue/api/FTQueue.java</include>
               <include>org/ftqueue/api/Fairness.java</include>
               <include>org/ftqueue/api/GroupCommand.java</include>
+              <include>org/ftqueue/api/GroupHold.java</include>
               <include>org/ftqueue/api/GroupInfo.java</include>
               <include>org/ftqueue/api/GroupOverrides.java</include>
               <include>org/ftqueue/api/HostAndPort.java</include>

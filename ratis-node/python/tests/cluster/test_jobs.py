@@ -207,7 +207,7 @@ class ResultTest(WithJobs):
                     await client.size(self.jobs)
                 await client.work(self.jobs, handler, parallel=20, count=20)
                 batch, dead, *done = await asyncio.wait_for(waits, LIMIT)
-                self.assertEqual((batch.state, batch.done, batch.failed, dead.state), ("finished", 19, 1, "dead"))
+                self.assertEqual((batch.state, batch.done, batch.failed, dead.state), ("blocked", 19, 1, "dead"))
                 self.assertEqual([int(each.result) for each in done], list(range(1, 20)))
                 self.assertCountEqual([each.id async for each in client.items(self.jobs, state="done")], ids[1:])
                 self.assertIn(batch, await client.batches.list())

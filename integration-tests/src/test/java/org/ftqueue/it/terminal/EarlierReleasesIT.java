@@ -118,8 +118,9 @@ class EarlierReleasesIT extends RecordedClusters {
         return run(directory, line);
     }
 
-    /** Runs a Python worker of this build on the database that the release's worker left. */
+    /** Runs a Python worker of this build, which needs the newest level, on the database that the release's worker left. */
     private FtqCommand.Ended book(String directory, String line) throws IOException, InterruptedException {
+        succeed(directory, "cluster upgrade");
         String[] words = line.split(" ", -1);
         String database = files.resolve("checkpoints/once.sqlite").toString();
         Path out = files.resolve("book.out");
@@ -181,8 +182,8 @@ class EarlierReleasesIT extends RecordedClusters {
         unpack(release);
         startCluster(cluster);
         assertSameDigests(release, cluster);
-        // The questions need the records of items. The next test asks them after the raise.
-        if (levelOf(release).isAtLeast(Level.THIRD)) {
+        // The questions need the records of items, and a worker needs the newest level. The next test asks them after the raise.
+        if (levelOf(release).isAtLeast(Level.THIRD) && !cluster.equals("checkpoints")) {
             repeat(release, cluster, cluster);
         }
         assertThat(level(cluster)).isEqualTo(levelOf(release).number());
