@@ -2,9 +2,12 @@ package org.ftqueue.it.upgrade;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.Distribution;
@@ -60,6 +63,11 @@ record EarlierFailures(TypedCommands commands, ClientOptions options) {
         try (FtqClient client = FtqClient.connect(options)) {
             return client.take(List.of(QueueRef.of(Label.of(queue))), 1, Duration.ofMinutes(5), Duration.ZERO)
                     .join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RejectedException refusal && refusal.reason() == Reason.QUEUE_EMPTY) {
+                return List.of();
+            }
+            throw e;
         }
     }
 

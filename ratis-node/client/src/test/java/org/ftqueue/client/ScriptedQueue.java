@@ -38,6 +38,7 @@ public final class ScriptedQueue implements AutoCloseable {
     private static final Position AT = new Position(9, 0);
     private static final Lease LEASE = new Lease(1, 1, 1);
     private static final Outcome ONE = new Outcome.Applied(AT, QueueReplies.number(1));
+    private static final Outcome NOT_HELD = new Outcome.Applied(AT, new byte[] {0});
 
     private final List<String> script;
     private final List<String> seen = new ArrayList<>();
@@ -74,7 +75,9 @@ public final class ScriptedQueue implements AutoCloseable {
             return Optional.of(new NodeFrame.Ready(await.correlation(), 1));
         } else if (frame instanceof ClientFrame.Submit submit
                 && submit.envelope().kind() == Envelope.Kind.READ) {
-            return Optional.of(new NodeFrame.Answer(submit.correlation(), ONE));
+            boolean asksForHold =
+                    QueueOps.decodeQuery(submit.envelope().command()) instanceof QueueCommand.Query.HoldOfGroup;
+            return Optional.of(new NodeFrame.Answer(submit.correlation(), asksForHold ? NOT_HELD : ONE));
         }
         return Optional.empty();
     }
