@@ -1,6 +1,5 @@
 """The backend of django.tasks on real nodes, PostgreSQL and MySQL. DjangoIT starts those."""
 
-import importlib
 import json
 import os
 import re
@@ -26,6 +25,7 @@ from django.test import TestCase, modify_settings, override_settings
 from django.utils import timezone
 
 from ftqueue import RejectedError
+from ftqueue._outbox import tables
 from ftqueue.django import Backend, using
 from tests import LIMIT, eventually
 from tests.django_tasks.tasks import add, add_async, elsewhere, flaky, query
@@ -225,11 +225,10 @@ class BackendTest(WithQueues):
 
 class OutboxTest(WithQueues):
     def test_the_migration_has_the_statements_of_ftq(self):
-        migration = importlib.import_module("ftqueue.django.migrations.0001_outbox")
         for name in ("postgresql", "mysql"):
             printed = subprocess.check_output([os.environ["FTQ"], "outbox", "schema", name], text=True)
             printed = printed.partition("CREATE TABLE IF NOT EXISTS ftq_once")[0]
-            self.assertEqual(getattr(migration, name.upper()).split(), re.sub(r"(?m)^\s*--.*", "", printed).split())
+            self.assertEqual((";".join(tables.statements(name)) + ";").split(), re.sub(r"(?m)^\s*--.*", "", printed).split())
 
     def test_a_task_commits_with_the_data(self):
         self.client.create("default")

@@ -11,6 +11,7 @@ from tests import SOURCE
 LAYERS = (
     ("_wire", "commands", "errors", "items", "records"),
     ("_connection",),
+    ("_outbox",),
     ("_worker", "worker"),
     ("client", "batches", "jobs"),
     ("_tasks", "tasks", "testing", "__init__", "__main__"),

@@ -10,9 +10,10 @@ from django.conf import settings
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 from django.db.backends.signals import connection_created
 
+from .._outbox.drivers import with_marks
 from .._worker import _presence, _savepoints
 from .._worker._once import call, dialects, known
-from .._worker._once.database import Answer, Database, with_marks
+from .._worker._once.database import Answer, Database
 from .._worker._once.sources import Source
 from .._worker._output import next_number
 from .._worker._run import Run, run_of

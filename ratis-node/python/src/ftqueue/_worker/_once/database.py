@@ -3,11 +3,11 @@
 import inspect
 import logging
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator, Iterator, Sequence
-from contextlib import AbstractContextManager, asynccontextmanager, contextmanager, nullcontext
+from collections.abc import AsyncIterator, Sequence
+from contextlib import AbstractContextManager, asynccontextmanager, nullcontext
 from typing import Any, NamedTuple
 
-from ..._connection._failures import MisuseError
+from ..._outbox.drivers import listening
 from .dialects import POSTGRESQL, Dialect
 from .sources import Source
 
@@ -81,8 +81,8 @@ class Database(ABC):
         try:
             await self._begin()
             yield
-            listening = _listening(await self._driver(), warnings) if self.dialect is POSTGRESQL else nullcontext()
-            with listening, nullcontext() if with_hooks else self._without_hooks():
+            heard = listening(await self._driver(), warnings) if self.dialect is POSTGRESQL else nullcontext()
+            with heard, nullcontext() if with_hooks else self._without_hooks():
                 await self._commit()
         except BaseException:
             try:
@@ -93,55 +93,6 @@ class Database(ABC):
         # A cancelled wait for the standby has no code of its own. Any other warning costs one delivery, and no second effect.
         if warnings:
             raise RuntimeError(f"the synchronous standby may lack this commit, so the job must run again: {warnings[0]}")
-
-
-@contextmanager
-def _listening(driver: Any, warnings: list[str]) -> Iterator[None]:
-    """Adds the messages that PostgreSQL sends during the block; for psycopg, asyncpg and psycopg2, in this order."""
-
-    def hear(*arguments: Any) -> None:
-        warnings.append(str(getattr(arguments[-1], "message_primary", arguments[-1])).partition("\n")[0])
-
-    for listener in ("notice_handler", "log_listener"):
-        if hasattr(driver, f"add_{listener}"):
-            getattr(driver, f"add_{listener}")(hear)
-            try:
-                yield
-            finally:
-                getattr(driver, f"remove_{listener}")(hear)
-            return
-    if not hasattr(driver, "notices"):
-        raise MisuseError("this driver hides PostgreSQL's warnings, which once needs; use psycopg, psycopg2 or asyncpg")
-    earlier = {id(notice): notice for notice in driver.notices}
-    yield
-    for notice in list(driver.notices):
-        if id(notice) not in earlier:
-            hear(notice)
-
-
-@contextmanager
-def unprepared(driver: Any) -> Iterator[None]:
-    """Keeps psycopg from preparing statements, which behind PgBouncer would stay in another session."""
-    threshold = getattr(driver, "prepare_threshold", None)
-    if threshold is not None:
-        driver.prepare_threshold = None
-    try:
-        yield
-    finally:
-        if threshold is not None:
-            driver.prepare_threshold = threshold
-
-
-def text_of(column: str | bytes) -> str:
-    return column if isinstance(column, str) else column.decode(errors="replace")
-
-
-def with_marks(sql: str, style: str) -> str:
-    """Replaces each `?` for a driver with this `paramstyle`."""
-    if style == "numeric_dollar":
-        first, *parts = sql.split("?")
-        return first + "".join(f"${number}{part}" for number, part in enumerate(parts, 1))
-    return sql if style == "qmark" else sql.replace("?", "%s")
 
 
 async def resolved(result: Any) -> Any:

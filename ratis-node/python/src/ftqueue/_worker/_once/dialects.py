@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from ..._connection._failures import MisuseError
+from ..._outbox.drivers import DURABLY, has_code
 
 _MOST_CAUSES = 20
 
@@ -11,6 +12,8 @@ _MOST_CAUSES = 20
 class Dialect:
     """Parts of statements, with `?` for each parameter."""
 
+    #: Its name in `_outbox`.
+    kind: str
     #: The database's time, in milliseconds since 1970.
     now: str
     #: The end of an INSERT of the values `{}`. It waits for a transaction with the same key, and counts 1 only for a new row.
@@ -25,14 +28,11 @@ class Dialect:
     skip_locked: str = " FOR UPDATE SKIP LOCKED"
 
 
-_DURABLY = (
-    "set_config('client_min_messages', 'warning', true) <> '' AND CASE current_setting('synchronous_commit')"
-    " WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END"
-)
 POSTGRESQL = Dialect(
+    "postgresql",
     "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000 AS BIGINT)",
     # The condition is true, and marks the transaction.
-    f"SELECT {{}} WHERE {_DURABLY} AND set_config('ftq.once', 'on', true) <> ''"
+    f"SELECT {{}} WHERE {DURABLY} AND set_config('ftq.once', 'on', true) <> ''"
     # Without a lock timeout, a wait would notice no interrupt. The odd value marks ours, which the function must not inherit.
     " AND CASE current_setting('lock_timeout') WHEN '0' THEN set_config('lock_timeout', '3001ms', true) <> '' ELSE TRUE END"
     " ON CONFLICT DO NOTHING"
@@ -40,9 +40,10 @@ POSTGRESQL = Dialect(
     " (pg_identify_object_as_address('pg_class'::regclass, to_regclass('ftq_once'), 0)).object_names[1],"
     " current_setting('search_path')",
     "SELECT current_database(), current_schema(), pg_postmaster_start_time()",
-    _DURABLY,
+    DURABLY,
 )
 MYSQL = Dialect(
+    "mysql",
     "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000)",
     # With the shared locks of INSERT IGNORE, two later runs would deadlock.
     "VALUES ({}) ON DUPLICATE KEY UPDATE check_at_ms = check_at_ms + 1",
@@ -50,6 +51,7 @@ MYSQL = Dialect(
     by_key="ftq_once FORCE INDEX (PRIMARY)",
 )
 SQLITE = Dialect(
+    "sqlite",
     "CAST((julianday('now') - 2440587.5) * 86400000 AS INTEGER)",
     "VALUES ({}) ON CONFLICT DO NOTHING",
     "PRAGMA database_list",
@@ -65,36 +67,36 @@ def named(vendor: str) -> Dialect:
 
 
 def is_missing_table(error: BaseException) -> bool:
-    return _has_code(error, "42P01", 1146, "no such table: ftq_once")
+    return has_code(error, "42P01", 1146, "no such table: ftq_once")
 
 
 def is_out_of_reach(error: BaseException) -> bool:
     """Tells whether MySQL finds no `ftq_once` that the user may change."""
-    return _has_code(error, 1146, 1142, 1046)
+    return has_code(error, 1146, 1142, 1046)
 
 
 def is_contention(error: BaseException) -> bool:
     """Tells whether it is a timeout, a deadlock or a failure to serialize."""
-    return _has_code(error, "55P03", "40P01", "40001", "57014", 1205, 1213, 1020, 1969, "database is locked")
+    return has_code(error, "55P03", "40P01", "40001", "57014", 1205, 1213, 1020, 1969, "database is locked")
 
 
 def is_outdated(error: BaseException) -> bool:
     """Tells whether another transaction has changed a row since this one began. A new transaction need not wait."""
-    return _has_code(error, "40001", 1020)
+    return has_code(error, "40001", 1020)
 
 
 def is_read_only(error: BaseException) -> bool:
-    return _has_code(error, "25006", 1290, 1792)
+    return has_code(error, "25006", 1290, 1792)
 
 
 def is_aborted(error: BaseException) -> bool:
     """Tells whether PostgreSQL refuses a statement because an earlier one of its transaction has failed."""
-    return _has_code(error, "25P02")
+    return has_code(error, "25P02")
 
 
 def is_in_transaction(error: BaseException) -> bool:
     """Tells whether MySQL refuses a SET TRANSACTION because a transaction is open."""
-    return _has_code(error, 1568)
+    return has_code(error, 1568)
 
 
 def is_caused_by_contention(error: BaseException) -> bool:
@@ -104,9 +106,3 @@ def is_caused_by_contention(error: BaseException) -> bool:
             break
         error = error.__context__
     return is_contention(error)
-
-
-def _has_code(error: BaseException, *codes: object) -> bool:
-    """A code is PostgreSQL's SQLSTATE, MySQL's number or SQLite's text. Frameworks have the driver's error as the cause."""
-    found = (getattr(error, "sqlstate", None), getattr(error, "pgcode", None), *error.args[:1])
-    return any(each in codes for each in found) or (error.__cause__ is not None and _has_code(error.__cause__, *codes))

@@ -3,46 +3,27 @@
 import inspect
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator, Mapping
 from contextlib import asynccontextmanager, contextmanager, suppress
-from functools import lru_cache, partial
+from functools import partial
 from typing import Any
 
 from ..._connection._failures import MisuseError
+from ..._outbox.drivers import DB_API, is_a, unprepared, with_marks
 from . import dialects
-from .database import Answer, Database, resolved, unprepared, with_marks
+from .database import Answer, Database, resolved
 from .dialects import MYSQL, POSTGRESQL, SQLITE
-
-_DB_API = {
-    "psycopg.Connection": POSTGRESQL,
-    "psycopg.AsyncConnection": POSTGRESQL,
-    "psycopg2.connection": POSTGRESQL,
-    "MySQLdb.Connection": MYSQL,
-    "pymysql.Connection": MYSQL,
-    "sqlite3.Connection": SQLITE,
-    "aiosqlite.Connection": SQLITE,
-}
 
 #: The call that uses each connection now, by the connection's id.
 _users: dict[int, Database] = {}
 
 
-@lru_cache(maxsize=64)
-def _kinds(of: type) -> frozenset[str]:
-    """Returns PACKAGE.CLASS for a class and its bases."""
-    return frozenset(f"{each.__module__.partition('.')[0]}.{each.__name__}" for each in of.__mro__)
-
-
-def _is(connection: Any, *kinds: str) -> bool:
-    return not _kinds(connection.__class__).isdisjoint(kinds)
-
-
 def is_engine(source: Any) -> bool:
-    return _is(source, "sqlalchemy.Engine", "sqlalchemy.AsyncEngine")
+    return is_a(source, "sqlalchemy.Engine", "sqlalchemy.AsyncEngine")
 
 
 def is_async(source: Any) -> bool:
     """Tells whether the methods of a connection, session or engine must be awaited."""
     closing = getattr(source, "dispose" if is_engine(source) else "close", None)
-    return inspect.iscoroutinefunction(closing) or _is(source, "asyncpg.PoolConnectionProxy")
+    return inspect.iscoroutinefunction(closing) or is_a(source, "asyncpg.PoolConnectionProxy")
 
 
 def finish(source: Any, work: Coroutine[Any, Any, Any]) -> Any:
@@ -67,7 +48,7 @@ async def opened(source: Any) -> AsyncIterator[Database]:
         finally:
             await resolved(connection.close())
         return
-    database = _adapted(source() if _is(source, "sqlalchemy.scoped_session", "sqlalchemy.async_scoped_session") else source)
+    database = _adapted(source() if is_a(source, "sqlalchemy.scoped_session", "sqlalchemy.async_scoped_session") else source)
     if _users.setdefault(id(database.connection), database) is not database:
         raise MisuseError("another job has its transaction on this connection; give each job a connection of its own")
     try:
@@ -80,15 +61,15 @@ def _adapted(connection: Any) -> Database:
     if isinstance(connection, Database):
         return connection
     awaited = is_async(connection)
-    if _is(connection, "sqlalchemy.Session", "sqlalchemy.AsyncSession"):
+    if is_a(connection, "sqlalchemy.Session", "sqlalchemy.AsyncSession"):
         return _Session(connection, dialects.named(connection.get_bind().dialect.name), awaited)
-    if _is(connection, "sqlalchemy.Connection", "sqlalchemy.AsyncConnection"):
+    if is_a(connection, "sqlalchemy.Connection", "sqlalchemy.AsyncConnection"):
         return _SqlAlchemy(connection, dialects.named(connection.dialect.name), awaited)
-    if _is(connection, "asyncpg.Connection", "asyncpg.PoolConnectionProxy"):
+    if is_a(connection, "asyncpg.Connection", "asyncpg.PoolConnectionProxy"):
         return _Asyncpg(connection, POSTGRESQL, awaited)
-    for kind, dialect in _DB_API.items():
-        if _is(connection, kind):
-            return _DbApi(connection, dialect, awaited)
+    for name, kind in DB_API.items():
+        if is_a(connection, name):
+            return _DbApi(connection, dialects.named(kind), awaited)
     raise MisuseError(
         f"once cannot hold a transaction on a {type(connection).__module__}.{type(connection).__name__}; give it a connection of"
         " psycopg, psycopg2, asyncpg, mysqlclient, PyMySQL, sqlite3 or aiosqlite, or an engine, connection or session of"
@@ -118,7 +99,7 @@ class _DbApi(Database):
         try:
             if self.dialect is SQLITE:
                 cursor.row_factory = None
-            elif _is(cursor, "psycopg.Cursor", "psycopg.AsyncCursor"):
+            elif is_a(cursor, "psycopg.Cursor", "psycopg.AsyncCursor"):
                 cursor.row_factory = lambda _: tuple
             with unprepared(self.connection):
                 await resolved(cursor.execute(with_marks(sql, "qmark" if self.dialect is SQLITE else "format"), parameters))

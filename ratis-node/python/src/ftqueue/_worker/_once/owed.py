@@ -16,6 +16,7 @@ from urllib.parse import unquote_plus
 from weakref import WeakKeyDictionary
 
 from ... import commands
+from ..._outbox.drivers import text_of
 from ..._wire import _checkpoints, _replies, _serials
 from ..._wire._serials import SentReport
 from ...errors import FtqError
@@ -23,7 +24,7 @@ from .._messages import Save
 from .._output import Committed, Origin, commands_of
 from .._run import Cluster, Run
 from . import dialects, outcome, replays
-from .database import Database, text_of
+from .database import Database
 from .outcome import Outcome
 from .row import Row, explaining_missing_table
 

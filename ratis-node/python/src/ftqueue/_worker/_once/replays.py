@@ -7,11 +7,12 @@ for a program that makes up for them itself, and after a retry from the start.
 import logging
 from urllib.parse import quote_plus
 
+from ..._outbox.drivers import text_of
 from ..._wire import _checkpoints
 from ..._wire._pushes import read_push
 from .._run import Run
 from . import outcome
-from .database import Database, text_of
+from .database import Database
 from .dialects import MYSQL
 from .row import Row, explaining_missing_table
 

@@ -6,11 +6,12 @@ from contextlib import contextmanager, suppress
 from typing import Any, NamedTuple
 
 from ..._connection._failures import describe
+from ..._outbox.drivers import text_of
 from ...errors import WorkerFaultError
 from .._presence import warn_once
 from .._search_path import Switches
 from . import dialects, schemas
-from .database import Database, text_of
+from .database import Database
 from .dialects import MYSQL, POSTGRESQL
 
 #: A row whose job has not ended is checked so many times within its `keep_ms`.

@@ -4,7 +4,8 @@ import re
 from collections.abc import Collection, Sequence
 from copy import copy
 
-from .database import Answer, Database, text_of
+from ..._outbox.drivers import quoted, text_of
+from .database import Answer, Database
 from .dialects import MYSQL, POSTGRESQL, SQLITE
 
 _TABLE = re.compile(r"\b(FROM|INTO|UPDATE|DELETE) ftq_once\b")
@@ -20,22 +21,11 @@ def matches(schema: str, patterns: Collection[str]) -> bool:
     return any(re.fullmatch(".*".join(map(re.escape, each.split("*"))), schema) for each in patterns)
 
 
-def quoted(database: Database, schema: str) -> str:
-    """The drivers would read `?` and `%` as parameters."""
-    quote = "`" if database.dialect is MYSQL else '"'
-    name = quote + schema.replace(quote, 2 * quote) + quote
-    if "?" not in name and "%" not in name:
-        return name
-    if database.dialect is MYSQL:
-        raise ValueError(f"the drivers would read the schema {schema!r} as a parameter; rename it")
-    return "U&" + re.sub(r"[?%\\]", lambda found: f"\\{ord(found[0]):04x}", name)
-
-
 def within(database: Database, schema: str) -> Database:
     """Returns the same connection with the table of this schema; for an empty name, with the one that it finds by itself."""
     if not schema:
         return database
-    table, other = f"{quoted(database, schema)}.ftq_once", copy(database)
+    table, other = f"{quoted(database.dialect.kind, schema)}.ftq_once", copy(database)
 
     async def execute(sql: str, *parameters: object) -> Answer:
         return await database.execute(_TABLE.sub(lambda found: f"{found[1]} {table}", sql), *parameters)
@@ -62,7 +52,7 @@ async def with_row(database: Database, schemas: Sequence[str], condition: str, p
     for start in range(0, len(schemas), _PER_QUERY):
         some = schemas[start : start + _PER_QUERY]
         try:
-            tables = [f"{quoted(database, each)}.ftq_once" for each in some]
+            tables = [f"{quoted(database.dialect.kind, each)}.ftq_once" for each in some]
             parts = [f"(SELECT {at} FROM {each} WHERE {condition} LIMIT 1)" for at, each in enumerate(tables)]
             async with database.transaction():
                 rows = (await database.execute(" UNION ALL ".join(parts), *[parameter] * len(some))).rows
