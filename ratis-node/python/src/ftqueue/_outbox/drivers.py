@@ -52,9 +52,7 @@ def listening(driver: Any, warnings: list[str]) -> Iterator[None]:
                 getattr(driver, f"remove_{listener}")(hear)
             return
     if not hasattr(driver, "notices"):
-        raise MisuseError(
-            "this driver hides PostgreSQL's warnings, which show a lost commit; use psycopg, psycopg2 or asyncpg"
-        )
+        raise MisuseError("this driver hides PostgreSQL's warnings, which show a lost commit; use psycopg, psycopg2 or asyncpg")
     earlier = {id(notice): notice for notice in driver.notices}
     yield
     for notice in list(driver.notices):

@@ -25,6 +25,7 @@ import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.ReadableRowCases;
 import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.TestedRelay;
 import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterAll;
@@ -81,6 +82,11 @@ class MySqlOutboxIT extends ServerOutboxCases {
         protected DataSource database() {
             return other;
         }
+
+        @Override
+        protected TestedRelay.Language language() {
+            return MySqlOutboxIT.this.language();
+        }
     }
 
     @ParameterizedTest
@@ -97,8 +103,8 @@ class MySqlOutboxIT extends ServerOutboxCases {
             for (int i = 0; i < 300; i++) {
                 Outbox.push(i % 100 == 50 ? open : other, "jobs", "x");
             }
-            new OutboxRelay(own, ftq.client()).flush();
-            new OutboxRelay(own, ftq.client()).flush();
+            language().relay(own, ftq.client()).flush();
+            language().relay(own, ftq.client()).flush();
             assertThat(ftq.texts("jobs")).hasSize(297);
             if (level.equals("READ_UNCOMMITTED")) {
                 assertThat(Sql.run(own, "SELECT id FROM ftq_outbox")).hasSize(3);
@@ -117,7 +123,7 @@ class MySqlOutboxIT extends ServerOutboxCases {
             Sql.run(pool, "DROP TABLE ftq_outbox_identity");
             open.setAutoCommit(false);
             Outbox.push(open, "jobs", "x");
-            assertThatThrownBy(new OutboxRelay(own, ftq.client())::flush).isInstanceOf(SQLException.class);
+            assertThatThrownBy(language().relay(own, ftq.client())::flush).isInstanceOf(SQLException.class);
             assertThat(Sql.run(own, "SELECT id FROM ftq_outbox")).hasSize(1);
             open.rollback();
         }
@@ -143,7 +149,7 @@ class MySqlOutboxIT extends ServerOutboxCases {
                 return false;
             });
             FutureTask<Boolean> flush = new FutureTask<>(() -> {
-                new OutboxRelay(pool, node.client()).flush();
+                language().relay(pool, node.client()).flush();
                 return true;
             });
             new Thread(flush).start();
@@ -169,7 +175,7 @@ class MySqlOutboxIT extends ServerOutboxCases {
         DataSource database = server.dataSource();
         Sql.run(database, "CREATE TABLE orders (id INT PRIMARY KEY)");
         try (FullNode node = new FullNode("jobs")) {
-            OutboxRelay relay = new OutboxRelay(database, node.client());
+            TestedRelay relay = language().relay(database, node.client());
             relay.flush();
             Sql.run(
                     database,
@@ -204,7 +210,7 @@ class MySqlOutboxIT extends ServerOutboxCases {
             for (String body : List.of("before", "after")) {
                 Sql.run(pool, "INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', ?)", body);
                 assertThat(Sql.run(pool, "SELECT id FROM ftq_outbox")).containsExactly("1");
-                new OutboxRelay(pool, ftq.client()).flush();
+                language().relay(pool, ftq.client()).flush();
                 if (body.equals("before")) {
                     restart();
                     Sql.run(pool, "ALTER TABLE ftq_outbox AUTO_INCREMENT = 1, FORCE");
@@ -234,12 +240,13 @@ class MySqlOutboxIT extends ServerOutboxCases {
                 Outbox.push(connection, Label.of("ü🎈"), new byte[1], PushOptions.NONE.inBatch(Label.of("ä🎈")));
             }
             Sql.run(pool, "INSERT INTO ftq_outbox (queue, body, group_key) VALUES ('ü🎈', 'ß🎈', 'é🎈')");
-            OutboxRelay relay = new OutboxRelay(own, ftq.client());
+            TestedRelay relay = language().relay(own, ftq.client());
             relay.flush();
             assertThat(ftq.texts("ü🎈")).containsExactly("ß🎈");
             assertThat(ftq.items("ü🎈").get(0).group()).contains(Label.of("é🎈"));
             assertThat(relay.refusals()).containsOnlyKeys("ö🎉", "batch 'ä🎈'");
-            assertThat(relay.awaitBatch(Label.of("ä🎈"), Duration.ZERO)).isFalse();
+            assertThat(new OutboxRelay(own, ftq.client()).awaitBatch(Label.of("ä🎈"), Duration.ZERO))
+                    .isFalse();
         }
     }
 
@@ -247,8 +254,8 @@ class MySqlOutboxIT extends ServerOutboxCases {
     void aFailureThatLastsStaysTheSameOnEachConnection() throws Exception {
         Sql.run(pool, "CREATE USER IF NOT EXISTS stranger@localhost");
         try (InMemoryFtq ftq = new InMemoryFtq();
-                OutboxRelay relay =
-                        new OutboxRelay(MySql.source(server.url().replace("root", "stranger")), ftq.client())) {
+                TestedRelay relay =
+                        language().relay(MySql.source(server.url().replace("root", "stranger")), ftq.client())) {
             relay.start();
             await().until(() -> relay.failure().isPresent());
             assertThat(relay.failure().orElseThrow()).contains("Access denied").doesNotContain("conn=");
@@ -264,7 +271,7 @@ class MySqlOutboxIT extends ServerOutboxCases {
             Sql.run(
                     connection,
                     "INSERT INTO ftq_outbox (queue, body, unique_key) VALUES ('jobs', 'x', REPEAT('k', 300))");
-            OutboxRelay relay = new OutboxRelay(pool, ftq.client());
+            TestedRelay relay = language().relay(pool, ftq.client());
             relay.flush();
             assertThat(relay.refusals().get("jobs")).contains("unique_key must have 1 to 255 bytes");
         }
@@ -273,12 +280,12 @@ class MySqlOutboxIT extends ServerOutboxCases {
     @Test
     void aCopyOfTheDatabaseGetsItsOwnCheckpoint() throws Exception {
         try (InMemoryFtq ftq = new InMemoryFtq()) {
-            new OutboxRelay(pool, ftq.client()).flush();
+            language().relay(pool, ftq.client()).flush();
             Sql.run(pool, "CREATE DATABASE copied");
             DataSource copy = MySql.source(server.url().replace("/shop", "/copied"));
             Outbox.createTables(copy);
             Sql.run(copy, "INSERT INTO ftq_outbox_identity SELECT * FROM shop.ftq_outbox_identity");
-            new OutboxRelay(copy, ftq.client()).flush();
+            language().relay(copy, ftq.client()).flush();
             String queue = "SELECT checkpoint_queue FROM ftq_outbox_identity";
             assertThat(Sql.run(copy, queue)).hasSize(1).isNotEqualTo(Sql.run(pool, queue));
         }
@@ -296,21 +303,22 @@ class MySqlOutboxIT extends ServerOutboxCases {
             Sql.run(connection, insert);
             Sql.run(replica.dataSource(), insert);
             Sql.run(replica.dataSource(), "SET GLOBAL read_only = ON");
-            new OutboxRelay(pool, ftq.client()).flush();
+            language().relay(pool, ftq.client()).flush();
 
             // Each of a relay's reads is in turn the only one that goes astray.
             for (int stray = 1; ; stray++) {
                 Outbox.push(connection, "jobs", "b");
                 AtomicInteger left = new AtomicInteger(stray);
-                OutboxRelay relay = new OutboxRelay(
-                        routing(
-                                replica,
-                                sql -> sql.startsWith("SELECT")
-                                        && !sql.contains("flush_log")
-                                        && left.decrementAndGet() == 0),
-                        ftq.client());
+                TestedRelay relay = language()
+                        .relay(
+                                routing(
+                                        replica,
+                                        sql -> sql.startsWith("SELECT")
+                                                && !sql.contains("flush_log")
+                                                && left.decrementAndGet() == 0),
+                                ftq.client());
                 Throwable failure = catchThrowable(relay::flush);
-                new OutboxRelay(pool, ftq.client()).flush();
+                language().relay(pool, ftq.client()).flush();
                 assertThat(ftq.texts("jobs")).containsOnlyOnce("a").hasSize(1 + stray);
                 if (left.get() > 0) {
                     assertThat(stray).isGreaterThan(3);
@@ -318,8 +326,9 @@ class MySqlOutboxIT extends ServerOutboxCases {
                 }
                 assertThat(failure).hasMessageContaining("give the relay connections to the primary");
             }
-            OutboxRelay relay = new OutboxRelay(replica.dataSource(), ftq.client());
-            assertThatThrownBy(() -> relay.awaitBatch(Label.of("newer"), Duration.ZERO))
+            TestedRelay relay = language().relay(replica.dataSource(), ftq.client());
+            assertThatThrownBy(() -> new OutboxRelay(replica.dataSource(), ftq.client())
+                            .awaitBatch(Label.of("newer"), Duration.ZERO))
                     .hasMessageContaining("on a standby");
             assertThatThrownBy(relay::flush).hasMessageContaining("on a standby");
             assertThat(replica.number("SELECT count(*) FROM ftq_outbox_identity"))

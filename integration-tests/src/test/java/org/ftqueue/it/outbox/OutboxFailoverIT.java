@@ -17,8 +17,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.TestedRelay;
 import org.ftqueue.testing.FullNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +31,10 @@ class OutboxFailoverIT {
 
     private final FullNode node = new FullNode("jobs");
 
+    TestedRelay.Language language() {
+        return TestedRelay.JAVA;
+    }
+
     @AfterEach
     void close() {
         node.close();
@@ -42,8 +46,8 @@ class OutboxFailoverIT {
                 Postgres standby = primary.newSynchronousStandby()) {
             // This hides the warning of a cancelled wait.
             Sql.run(primary.dataSource(), "ALTER ROLE postgres SET client_min_messages = error");
-            OutboxRelay first = startedOn(primary.dataSource());
-            OutboxRelay second = startedOn(primary.dataSource());
+            TestedRelay first = startedOn(primary.dataSource());
+            TestedRelay second = startedOn(primary.dataSource());
             Sql.run(
                     primary.dataSource(),
                     "INSERT INTO ftq_outbox (queue, body) SELECT 'jobs', generate_series(1, 1200)");
@@ -61,8 +65,8 @@ class OutboxFailoverIT {
             assertThat(primary.number("SELECT count(*) FROM ftq_outbox")).isEqualTo(700);
 
             // Their deletes find no row.
-            for (OutboxRelay relay :
-                    new OutboxRelay[] {first, second, new OutboxRelay(primary.dataSource(), node.client())}) {
+            for (TestedRelay relay :
+                    new TestedRelay[] {first, second, language().relay(primary.dataSource(), node.client())}) {
                 assertThatThrownBy(() -> cancelWaits(primary, inBackground(() -> flush(relay))))
                         .hasMessageContaining(UNCONFIRMED);
             }
@@ -94,7 +98,7 @@ class OutboxFailoverIT {
                     return method.invoke(writes ? promoted : old, arguments);
                 });
             });
-            OutboxRelay relay = startedOn(pooler);
+            TestedRelay relay = startedOn(pooler);
             standby.promote();
             cancelWaits(primary, inBackground(() -> Sql.run(primary.dataSource(), INSERT)));
 
@@ -109,7 +113,7 @@ class OutboxFailoverIT {
     @Test
     void onMariaDbNoRowIsPushedWhileTheSemisynchronousReplicaIsAway() throws Exception {
         try (MySql server = new MySql("--log-bin=binlog", "--server-id=1")) {
-            OutboxRelay relay = startedOn(server.dataSource());
+            TestedRelay relay = startedOn(server.dataSource());
             Sql.run(server.dataSource(), INSERT);
             Sql.run(
                     server.dataSource(),
@@ -126,16 +130,16 @@ class OutboxFailoverIT {
         }
     }
 
-    private OutboxRelay startedOn(DataSource database) throws SQLException, InterruptedException {
+    private TestedRelay startedOn(DataSource database) throws SQLException, InterruptedException {
         Outbox.createTables(database);
-        return flush(new OutboxRelay(database, node.client()));
+        return flush(language().relay(database, node.client()));
     }
 
     private long jobs() {
         return node.client().size(JOBS).join();
     }
 
-    private static OutboxRelay flush(OutboxRelay relay) throws SQLException, InterruptedException {
+    private static TestedRelay flush(TestedRelay relay) throws SQLException, InterruptedException {
         relay.flush();
         return relay;
     }

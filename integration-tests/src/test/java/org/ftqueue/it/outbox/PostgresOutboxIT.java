@@ -22,6 +22,7 @@ import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.ReadableRowCases;
 import org.ftqueue.outbox.ReleasedCases;
+import org.ftqueue.outbox.TestedRelay;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,6 +58,11 @@ class PostgresOutboxIT extends ServerOutboxCases {
         protected DataSource database() {
             return pool;
         }
+
+        @Override
+        protected TestedRelay.Language language() {
+            return PostgresOutboxIT.this.language();
+        }
     }
 
     @Nested
@@ -64,6 +70,11 @@ class PostgresOutboxIT extends ServerOutboxCases {
         @Override
         protected DataSource database() {
             return pool;
+        }
+
+        @Override
+        protected TestedRelay.Language language() {
+            return PostgresOutboxIT.this.language();
         }
     }
 
@@ -103,7 +114,7 @@ class PostgresOutboxIT extends ServerOutboxCases {
             ftq.create("jobs");
             Outbox.push(connection, "jobs", "a");
             statement.execute("INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', 'b')");
-            new OutboxRelay(database, ftq.client()).flush();
+            language().relay(database, ftq.client()).flush();
             assertThat(ftq.texts("jobs")).containsExactly("a", "b");
             statement.execute("DO $$ BEGIN ASSERT current_setting('synchronous_commit') = 'off'; END $$");
         }
@@ -118,8 +129,8 @@ class PostgresOutboxIT extends ServerOutboxCases {
             DataSource copy = newDatabase("copied", "original");
             pushWithoutDelete(copy, ftq, "of the copy");
             pushWithoutDelete(original, ftq, "of the original");
-            new OutboxRelay(copy, ftq.client()).flush();
-            new OutboxRelay(original, ftq.client()).flush();
+            language().relay(copy, ftq.client()).flush();
+            language().relay(original, ftq.client()).flush();
             assertThat(ftq.texts("jobs")).containsExactly("before the copy", "of the copy", "of the original");
         }
     }
@@ -129,26 +140,27 @@ class PostgresOutboxIT extends ServerOutboxCases {
         try (InMemoryFtq ftq = new InMemoryFtq();
                 Connection connection = pool.getConnection()) {
             ftq.create("jobs");
-            new OutboxRelay(pool, ftq.client()).flush();
+            language().relay(pool, ftq.client()).flush();
             Outbox.push(connection, "jobs", "a");
             try (Postgres standby = postgres.newStandby()) {
                 execute(standby.dataSource(), "SELECT pg_wal_replay_pause()");
                 await().until(() -> standby.number("SELECT (pg_get_wal_replay_pause_state() = 'paused')::int") == 1);
-                new OutboxRelay(pool, ftq.client()).flush();
+                language().relay(pool, ftq.client()).flush();
                 assertThat(standby.number("SELECT count(*) FROM ftq_outbox")).isOne();
 
                 // Each of a relay's reads is in turn the only one that goes astray.
                 for (int stray = 1; ; stray++) {
                     Outbox.push(connection, "jobs", "b");
                     AtomicInteger left = new AtomicInteger(stray);
-                    OutboxRelay relay = new OutboxRelay(
-                            routing(
-                                    standby,
-                                    sql -> !sql.matches("(?s).*(INSERT|UPDATE|DELETE) .*")
-                                            && left.decrementAndGet() == 0),
-                            ftq.client());
+                    TestedRelay relay = language()
+                            .relay(
+                                    routing(
+                                            standby,
+                                            sql -> !sql.matches("(?s).*(INSERT|UPDATE|DELETE) .*")
+                                                    && left.decrementAndGet() == 0),
+                                    ftq.client());
                     Throwable failure = catchThrowable(relay::flush);
-                    new OutboxRelay(pool, ftq.client()).flush();
+                    language().relay(pool, ftq.client()).flush();
                     assertThat(ftq.texts("jobs")).containsOnlyOnce("a").hasSize(1 + stray);
                     if (left.get() > 0) {
                         assertThat(stray).isGreaterThan(3);
@@ -156,8 +168,9 @@ class PostgresOutboxIT extends ServerOutboxCases {
                     }
                     assertThat(failure).hasMessageContaining("give the relay connections to the primary");
                 }
-                try (OutboxRelay relay = new OutboxRelay(standby.dataSource(), ftq.client())) {
-                    assertThatThrownBy(() -> relay.awaitBatch(Label.of("newer"), Duration.ZERO))
+                try (TestedRelay relay = language().relay(standby.dataSource(), ftq.client())) {
+                    assertThatThrownBy(() -> new OutboxRelay(standby.dataSource(), ftq.client())
+                                    .awaitBatch(Label.of("newer"), Duration.ZERO))
                             .hasMessageContaining("on a standby");
                     relay.start();
                     await().until(() -> relay.failure().orElse("").contains("on a standby"));
@@ -180,7 +193,7 @@ class PostgresOutboxIT extends ServerOutboxCases {
             other.setAutoCommit(false);
             statement.execute("DELETE FROM ftq_outbox");
             FutureTask<Boolean> flush = new FutureTask<>(() -> {
-                new OutboxRelay(strict, ftq.client()).flush();
+                language().relay(strict, ftq.client()).flush();
                 return true;
             });
             new Thread(flush).start();
@@ -200,7 +213,7 @@ class PostgresOutboxIT extends ServerOutboxCases {
             own.setJdbcUrl(pooler.url());
             own.setMaximumPoolSize(1);
             ftq.create("jobs");
-            OutboxRelay relay = new OutboxRelay(own, ftq.client());
+            TestedRelay relay = language().relay(own, ftq.client());
             // The driver names a statement from its fifth use on.
             for (int row = 0; row < 20; row++) {
                 execute(pool, "INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', '" + row + "')");
@@ -211,12 +224,12 @@ class PostgresOutboxIT extends ServerOutboxCases {
     }
 
     /** Leaves what a relay leaves that dies between its push and its delete. */
-    private static void pushWithoutDelete(DataSource database, InMemoryFtq ftq, String body) throws Exception {
+    private void pushWithoutDelete(DataSource database, InMemoryFtq ftq, String body) throws Exception {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             Outbox.push(connection, "jobs", body);
             statement.execute("CREATE TEMPORARY TABLE kept AS SELECT * FROM ftq_outbox ORDER BY id DESC LIMIT 1");
-            new OutboxRelay(database, ftq.client()).flush();
+            language().relay(database, ftq.client()).flush();
             statement.execute("INSERT INTO ftq_outbox SELECT * FROM kept");
         }
     }

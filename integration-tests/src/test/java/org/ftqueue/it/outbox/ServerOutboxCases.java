@@ -16,7 +16,6 @@ import javax.sql.DataSource;
 import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxCases;
-import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +29,7 @@ abstract class ServerOutboxCases extends OutboxCases {
                 Statement statement = connection.createStatement()) {
             Callable<Boolean> instance = () -> {
                 Outbox.createTables(database());
-                new OutboxRelay(database(), ftq.client()).flush();
+                language().relay(database(), ftq.client()).flush();
                 return true;
             };
             for (int round = 1; round <= 10; round++) {

@@ -51,6 +51,10 @@ public abstract class OutboxCases {
 
     protected abstract DataSource database();
 
+    protected TestedRelay.Language language() {
+        return TestedRelay.JAVA;
+    }
+
     @BeforeEach
     protected void createTables() throws SQLException {
         sql("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
@@ -83,12 +87,13 @@ public abstract class OutboxCases {
 
     @Test
     protected void theBacklogHasTheRowsAndTheAgeOfTheOldest() throws Exception {
-        assertThat(relay().backlog()).isEqualTo(new OutboxRelay.Backlog(0, Duration.ZERO));
+        assertThat(new OutboxRelay(database(), client).backlog()).isEqualTo(new OutboxRelay.Backlog(0, Duration.ZERO));
         commit("jobs", "a");
         sql("UPDATE ftq_outbox SET created_at = created_at - INTERVAL '1' HOUR");
         commit("jobs", "b");
-        assertThat(relay().backlog().rows()).isEqualTo(2);
-        assertThat(relay().backlog().age().toHours()).isOne();
+        assertThat(new OutboxRelay(database(), client).backlog().rows()).isEqualTo(2);
+        assertThat(new OutboxRelay(database(), client).backlog().age().toHours())
+                .isOne();
     }
 
     @Test
@@ -99,7 +104,9 @@ public abstract class OutboxCases {
         List<Integer> held = new CopyOnWriteArrayList<>();
         try (FullNode node = new FullNode("jobs")) {
             node.refuse(step -> !held.add(opensAndCloses.get() % 2));
-            new OutboxRelay(around(opensAndCloses::incrementAndGet), node.client()).flush();
+            language()
+                    .relay(around(opensAndCloses::incrementAndGet), node.client())
+                    .flush();
         }
         assertThat(held).containsOnly(0);
     }
@@ -154,7 +161,7 @@ public abstract class OutboxCases {
         List<Label> groups = Stream.of("a", "b", "c").map(Label::of).toList();
         List<FutureTask<Void>> instances = groups.stream()
                 .map(group -> new FutureTask<Void>(() -> {
-                    try (OutboxRelay relay = relay();
+                    try (TestedRelay relay = relay();
                             Connection connection = database().getConnection()) {
                         relay.start();
                         for (String number : numbers) {
@@ -186,7 +193,7 @@ public abstract class OutboxCases {
         sql("UPDATE ftq_outbox SET push = SUBSTRING(push FROM 1 FOR 2)");
         commit("missing", many);
         commit("jobs", "a");
-        try (OutboxRelay relay = relay()) {
+        try (TestedRelay relay = relay()) {
             relay.flush();
             assertThat(ftq.texts("jobs")).containsExactly("a");
             assertThat(relay.refusals()).containsOnlyKeys("damaged", "missing");
@@ -218,7 +225,7 @@ public abstract class OutboxCases {
         }
         commit("jobs", "a", "b", "c");
         commit("jobs", "quiet", PushOptions.NONE.inGroup(Label.of("flood")));
-        try (OutboxRelay relay = relay()) {
+        try (TestedRelay relay = relay()) {
             relay.flush();
             relay().flush();
             assertThat(ftq.texts("jobs")).containsExactly("0", "1", "a", "b", "quiet");
@@ -246,7 +253,7 @@ public abstract class OutboxCases {
         sql(
                 "INSERT INTO ftq_outbox (queue, body, group_key, ttl_ms) VALUES ('jobs', '1', 'g', 0), ('jobs', '2', 'g', 0),"
                         + " ('jobs', '3', 'g', 0), ('jobs', '4', 'h', 0), ('jobs', '5', 'h', 0), ('jobs', '6', 'g', -1)");
-        try (OutboxRelay relay = relay()) {
+        try (TestedRelay relay = relay()) {
             relay.flush();
             assertThat(ftq.texts("jobs")).containsExactly("1", "4");
 
@@ -313,7 +320,7 @@ public abstract class OutboxCases {
         QueueRef queue = ref(checkpointQueue());
         client.take(List.of(queue), 1, Duration.ofSeconds(1), Duration.ZERO).join();
         commit("jobs", "a");
-        try (OutboxRelay relay = relay()) {
+        try (TestedRelay relay = relay()) {
             relay.start();
             eventually(() -> relay.failure().orElse("").contains("only relays may use it"));
             ftq.advance(Duration.ofSeconds(1));
@@ -333,7 +340,7 @@ public abstract class OutboxCases {
                     step instanceof QueueCommand.Push push && push.queue().equals(ref("large")));
             commit("large", "a", "b");
             commit("small", "c");
-            OutboxRelay relay = new OutboxRelay(database(), node.client());
+            TestedRelay relay = language().relay(database(), node.client());
             relay.flush();
             assertThat(relay.refusals()).containsOnlyKeys("large");
             assertThat(node.client().size(ref("small")).join()).isOne();
@@ -346,7 +353,7 @@ public abstract class OutboxCases {
     @Test
     protected void noRowIsBlamedForAFullCluster() throws Exception {
         try (FullNode node = new FullNode("jobs")) {
-            OutboxRelay relay = new OutboxRelay(database(), node.client(), nanos::get);
+            TestedRelay relay = language().relay(database(), node.client(), nanos::get);
             relay.flush();
             node.refuse(step -> true);
             commit("jobs", "a", "b");
@@ -365,7 +372,7 @@ public abstract class OutboxCases {
             }
             return database().getConnection();
         });
-        try (OutboxRelay relay = new OutboxRelay(source, client)) {
+        try (TestedRelay relay = language().relay(source, client)) {
             relay.start();
             eventually(() -> ftq.texts("jobs").equals(List.of("a")));
         }
@@ -393,9 +400,10 @@ public abstract class OutboxCases {
         commit("missing", "after");
         relay().flush();
         assertThat(ftq.batch("b").state()).isEqualTo(BatchInfo.State.OPEN);
-        assertThat(relay().awaitBatch(Label.of("b"), Duration.ZERO)).isFalse();
+        assertThat(new OutboxRelay(database(), client).awaitBatch(Label.of("b"), Duration.ZERO))
+                .isFalse();
         ftq.create("missing");
-        try (OutboxRelay relay = relay()) {
+        try (TestedRelay relay = relay()) {
             relay.start();
             assertThat(new OutboxRelay(database(), client).awaitBatch(Label.of("b"), Duration.ofMinutes(2)))
                     .isTrue();
@@ -414,7 +422,7 @@ public abstract class OutboxCases {
         commit("jobs", "late", PushOptions.NONE.inBatch(Label.of("closed")));
         commit("jobs", "misspelt", PushOptions.NONE.inBatch(Label.of("unknown")));
         commit("jobs", "plain");
-        OutboxRelay relay = relay();
+        TestedRelay relay = relay();
         relay.flush();
         assertThat(ftq.texts("jobs")).containsExactly("plain");
         assertThat(relay.refusals()).containsOnlyKeys("batch 'taken'", "batch 'closed'", "batch 'unknown'");
@@ -436,7 +444,7 @@ public abstract class OutboxCases {
             commit("jobs", "never", PushOptions.NONE.inBatch(Label.of("a" + i)));
         }
         commitBatch("z", "missing", "jobs");
-        try (OutboxRelay relay = relay()) {
+        try (TestedRelay relay = relay()) {
             relay.flush();
             assertThat(relay.refusals()).hasSize(50);
             ftq.create("missing");
@@ -511,7 +519,7 @@ public abstract class OutboxCases {
     /** Runs a relay, with the action before and after each of its statements. */
     private void flushWith(Action action) throws InterruptedException {
         try {
-            new OutboxRelay(around(action), client).flush();
+            language().relay(around(action), client).flush();
         } catch (SQLException e) {
             assertThat(e.getMessage()).isEqualTo("killed");
         }
@@ -540,8 +548,8 @@ public abstract class OutboxCases {
         await().atMost(Duration.ofMinutes(2)).until(condition);
     }
 
-    private OutboxRelay relay() {
-        return new OutboxRelay(database(), client, nanos::get);
+    private TestedRelay relay() {
+        return language().relay(database(), client, nanos::get);
     }
 
     private String checkpointQueue() throws SQLException {

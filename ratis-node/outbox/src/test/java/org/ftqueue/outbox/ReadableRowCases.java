@@ -50,6 +50,10 @@ public abstract class ReadableRowCases {
 
     protected abstract DataSource database();
 
+    protected TestedRelay.Language language() {
+        return TestedRelay.JAVA;
+    }
+
     @BeforeEach
     protected void createTables() throws SQLException {
         sql("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
@@ -147,7 +151,7 @@ public abstract class ReadableRowCases {
             insert("queue, group_key, body", "'q" + i + "', 'h', 'other'");
             insert("queue, body", "'q" + i + "', 'none'");
         }
-        OutboxRelay relay = flush();
+        TestedRelay relay = flush();
         for (int i = 0; i < cases.size(); i++) {
             assertThat(ftq.texts("q" + i)).as(cases.get(i)[2]).containsExactly("other", "none");
             assertThat(relay.refusals().get("group 'g' of queue 'q" + i + "'"))
@@ -172,7 +176,7 @@ public abstract class ReadableRowCases {
         sql("INSERT INTO ftq_outbox (queue) VALUES ('jobs')" + ", ('jobs')".repeat(600));
         insert("queue, body", "'jobs', 'valid'");
         AtomicLong nanos = new AtomicLong();
-        try (OutboxRelay relay = new OutboxRelay(database(), ftq.client(), nanos::get)) {
+        try (TestedRelay relay = language().relay(database(), ftq.client(), nanos::get)) {
             relay.flush();
             assertThat(ftq.texts("jobs")).containsExactly("valid");
             assertThat(relay.refusals()).containsOnlyKeys("jobs");
@@ -210,7 +214,7 @@ public abstract class ReadableRowCases {
         insert(columns, "'', 'done', 'jobs', 'x', '{\"always\": false}'");
         insert(columns, "'', 'bad', 'jobs', 'x', '{\"always\": \"no\"}'");
 
-        OutboxRelay relay = flush();
+        TestedRelay relay = flush();
 
         assertThat(List.of("plain", "always", "done"))
                 .map(name -> ftq.batch(name).always())
@@ -226,7 +230,7 @@ public abstract class ReadableRowCases {
         insert("queue, batch, body", "'jobs', 'bad', 'waits'");
         insert("queue, batch, follow_up_queue, body", "'', 'good', 'jobs', 'follow-up'");
         insert("queue, batch, closes", "'', 'good', TRUE");
-        OutboxRelay relay = flush();
+        TestedRelay relay = flush();
         assertThat(ftq.texts("jobs")).containsExactly("follow-up");
         assertThat(relay.refusals()).containsOnlyKeys("", "batch 'bad'");
         assertThat(relay.refusals().get("batch 'bad'")).contains("must not set delay_ms");
@@ -240,7 +244,7 @@ public abstract class ReadableRowCases {
             insert("queue, body", "?, 'no such queue'", twin);
             insert("queue, body, batch", "'jobs', 'no such batch', ?", twin);
         }
-        OutboxRelay relay = flush();
+        TestedRelay relay = flush();
         insert("queue, batch, follow_up_queue, body", "'', 'jobs', 'jobs', 'follow-up'");
         insert("queue, batch, body", "'jobs', 'jobs', 'member'");
         insert("queue, body", "'🎉', 'party'");
@@ -271,8 +275,8 @@ public abstract class ReadableRowCases {
         assertThatThrownBy(this::flush).hasMessageContaining("ftq outbox create-tables");
     }
 
-    private OutboxRelay flush() throws Exception {
-        OutboxRelay relay = new OutboxRelay(database(), ftq.client(), () -> 0);
+    private TestedRelay flush() throws Exception {
+        TestedRelay relay = language().relay(database(), ftq.client(), () -> 0);
         relay.flush();
         return relay;
     }

@@ -21,6 +21,10 @@ public abstract class ReleasedCases {
 
     protected abstract DataSource database();
 
+    protected TestedRelay.Language language() {
+        return TestedRelay.JAVA;
+    }
+
     @BeforeEach
     protected void dropTables() throws SQLException {
         sql("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
@@ -64,7 +68,7 @@ public abstract class ReleasedCases {
     }
 
     private void flush() throws Exception {
-        new OutboxRelay(database(), ftq.client()).flush();
+        language().relay(database(), ftq.client()).flush();
     }
 
     private List<String> sql(String sql) throws SQLException {

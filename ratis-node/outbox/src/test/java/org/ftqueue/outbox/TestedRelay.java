@@ -1,0 +1,84 @@
+package org.ftqueue.outbox;
+
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.env.Clock;
+
+/** The methods of {@link OutboxRelay} that the relays of all languages have, so that they share their tests. */
+public interface TestedRelay extends AutoCloseable {
+    /** The relay of this module. */
+    Language JAVA = (database, client, clock) -> new InJava(new OutboxRelay(database, client, clock));
+
+    /** Makes relays that are not started yet. */
+    interface Language {
+        TestedRelay relay(DataSource database, FtqClient client, Clock clock);
+
+        default TestedRelay relay(DataSource database, FtqClient client) {
+            return relay(database, client, Clock.system());
+        }
+    }
+
+    void start();
+
+    void wake();
+
+    void flush() throws SQLException, InterruptedException;
+
+    Optional<String> failure();
+
+    Map<String, String> refusals();
+
+    Set<String> missingQueues();
+
+    long moved();
+
+    @Override
+    void close();
+
+    /** Passes each call on. */
+    record InJava(OutboxRelay relay) implements TestedRelay {
+        @Override
+        public void start() {
+            relay.start();
+        }
+
+        @Override
+        public void wake() {
+            relay.wake();
+        }
+
+        @Override
+        public void flush() throws SQLException, InterruptedException {
+            relay.flush();
+        }
+
+        @Override
+        public Optional<String> failure() {
+            return relay.failure();
+        }
+
+        @Override
+        public Map<String, String> refusals() {
+            return relay.refusals();
+        }
+
+        @Override
+        public Set<String> missingQueues() {
+            return relay.missingQueues();
+        }
+
+        @Override
+        public long moved() {
+            return relay.moved();
+        }
+
+        @Override
+        public void close() {
+            relay.close();
+        }
+    }
+}
