@@ -12,7 +12,7 @@ from typing import Any, Protocol
 from . import commands
 from ._connection._engine import Engine, ItemWait, complete
 from ._connection._failures import DescribedError, describe
-from ._worker import _clock, _deaths, _exits, _held_group, _left_jobs, _presence
+from ._worker import _clock, _deaths, _held_group, _left_jobs, _presence
 from ._worker._causes import TakenBackError
 from ._worker._excuses import uncounted_deliveries
 from ._worker._held_takes import HoldingWait, TakeSession
@@ -98,7 +98,7 @@ class Worker:
         self._faults_in_a_row: set[str] = set()
         self._last_fault = WorkerFaultError()
         self._last_take = 0
-        self._ever_worked = self._told_returned = self._told_exit = False
+        self._ever_worked = self._told_returned = False
         self._wait = ItemWait(engine, options.queues)
         self._waiting = WaitingResults(options.queues, options.parallel)
         self._settlement = Settlement(engine, options, self)
@@ -460,10 +460,6 @@ class Worker:
             self._told_returned = True
             line = "what the handler returned for item %s is dropped; to keep it, call item.result(value). This is logged once"
             log.warning(line, str(run))
-        if run.exited and not self._told_exit:
-            self._told_exit = True
-            line = "item %s is done by an exit with code 0, which rolls back any open transaction; %s. This is logged once"
-            log.warning(line, str(run), _exits.REMEDY)
         if raised is not None or run.output.entries or run.lost or run.ending or run.saving:
             self._spawn(self._settle(run, raised))
         else:

@@ -108,7 +108,7 @@ class DjangoTest(WithProject):
             self.assertEqual(
                 [each.errors[0].exception_class for each in (missing, hangs)], [shop.Order.DoesNotExist, TimeoutError]
             )
-            self.assertIn("has rolled back a database transaction", exits.errors[0].traceback)
+            self.assertIn("has called sys.exit", exits.errors[0].traceback)
 
     def test_a_job_passes_its_group_on_only_with_same_group(self):
         for flag in ("--same-group", ""):

@@ -248,7 +248,7 @@ class Cases:
     def test_an_exit_rolls_back_and_makes_a_dead_letter(self):
         self.step_run("a job(book=5 exit)")
         self.step_expect("dead balance=0 rows=0")
-        self.assertIn("rolled back", self.last.failure.reason)
+        self.assertIn("has called sys.exit", self.last.failure.reason)
 
     def test_an_overlapping_run_waits_for_the_first(self):
         other, inside, release = self.link(), threading.Event(), threading.Event()

@@ -1,14 +1,13 @@
 """Checkpoints and `once` beside the transactions of SQLAlchemy."""
 
-import threading
 import warnings
 from contextlib import suppress
+from functools import partial
 
 from sqlalchemy import insert, orm, select
 
 import ftqueue
 from ftqueue import testing
-from tests import eventually
 
 
 class Line(orm.declarative_base()):
@@ -17,98 +16,46 @@ class Line(orm.declarative_base()):
 
 
 class CheckpointCases:
-    """They follow SQLAlchemy's events, so one database is enough. For a subclass of `Cases` with `engine`.
+    """They follow SQLAlchemy's events, so one database is enough. For a subclass of `Cases` with `engine`."""
 
-    The lines 1 to 10 are each wanted once.
-    """
-
-    def run_with_a_stop(self, handler, fails=False):
-        """Returns the number of runs. The handler calls its second argument for each line."""
-        self.reset()
-        job, stop, runs = self.client.push(self.queue, "", ids=True).ids[0], threading.Event(), 0
-
-        def reached(line):
-            if line == 4 and runs == 1:
-                stop.set()
-            if line == 7 and runs == 1 and fails:
-                raise OSError("on purpose")
-
-        with self.assertLogs("ftqueue") as logged:
-            while self.client.status(self.queue, job).state != "done" and (runs := runs + 1) < 4:
-                stop.clear()
-                self.client.work(self.queue, lambda item: handler(item, reached), count=1, stop=stop, backoff=(0.001, 0.001))
-        self.assertIn("transaction of SQLAlchemy", str(logged.output))
-        self.assertEqual([row[0] for row in self.sql("SELECT balance FROM account ORDER BY 1")], list(range(11)))
-        self.assertEqual([int(each.body) for each in self.client.items("next")], list(range(1, 11)))
-        return runs
-
-    @staticmethod
-    def load(item, reached, write, then=lambda: None):
-        while (line := item.checkpoints.get("line", 1)) <= 10:
-            write(line)
-            item.push("next", str(line))
-            reached(line)
-            item.checkpoint("line", line + 1)
-            then()
-
-    def test_checkpoints_inside_one_transaction_wait_for_its_commit(self):
-        def with_session(item, reached):
+    def test_a_checkpoint_or_step_beside_uncommitted_writes_raises(self):
+        def with_session(save):
             with orm.Session(self.engine()) as session, session.begin():
-                self.load(item, reached, lambda line: session.add(Line(balance=line)))
-
-        def with_connection(item, reached):
-            with self.engine().begin() as connection:
-                self.load(item, reached, lambda line: connection.execute(insert(Line).values(balance=line)))
-            eventually(lambda: self.client.status(self.queue, item.id).checkpoints == {"line": 11})
-
-        def with_both(item, reached):
-            with self.engine().begin() as connection, orm.Session(connection) as session:
-                self.load(item, reached, lambda line: session.add(Line(balance=line)), session.commit)
-
-        def with_steps(item, reached):
-            with orm.Session(self.engine()) as session, session.begin():
-                for line in range(1, 11):
-                    item.step(str(line), lambda line=line: session.add(Line(balance=line)) or item.push("next", str(line)))
-                    reached(line)
-
-        for handler in (with_session, with_connection, with_both, with_steps):
-            self.assertEqual((self.run_with_a_stop(handler), self.run_with_a_stop(handler, fails=True)), (1, 2))
-
-    def test_a_job_that_commits_after_each_checkpoint_still_stops(self):
-        def handler(item, reached):
-            with orm.Session(self.engine()) as session:
-                self.load(item, reached, lambda line: session.add(Line(balance=line)), session.commit)
-
-        self.assertEqual(self.run_with_a_stop(handler), 2)
-
-    def test_a_rollback_drops_its_checkpoint_and_a_read_defers_nothing(self):
-        def handler(item):
-            with orm.Session(self.engine()) as session:
-                session.execute(select(Line)).all()
-                item.checkpoint("read", 1)
                 session.add(Line(balance=1))
-                item.push("next", "plain")
-                item.checkpoint("written", 1)
-                item.step("step", lambda: item.push("next", "dropped"))
-            with orm.Session(self.engine()) as session, session.begin(), suppress(OSError), session.begin_nested():
-                item.step("in a savepoint", lambda: session.add(Line(balance=1)))
-                raise OSError
+                save()
 
-        with self.assertLogs("ftqueue"):
-            output = testing.call(handler, "")
-        self.assertEqual((output.checkpoints, [each.body for each in output]), ({"read": 1}, [b"plain"]))
+        def with_connection(save):
+            with self.engine().begin() as connection:
+                connection.execute(insert(Line).values(balance=1))
+                save()
 
-    def test_a_stop_repeats_no_step_that_precedes_its_commit(self):
-        calls = []
+        def with_both(save):
+            with self.engine().begin() as connection, orm.Session(connection) as session:
+                session.add(Line(balance=1))
+                session.commit()
+                save()
 
-        def handler(item, reached):
-            with orm.Session(self.engine()) as session:
-                for line in range(1, 11):
-                    session.merge(Line(balance=line))
-                    item.step(str(line), lambda line=line: calls.append(line) or reached(line) or item.push("next", str(line)))
+        for writing in (with_session, with_connection, with_both):
+            for save in (lambda: ftqueue.current_item().checkpoint("a", 1), lambda: ftqueue.current_item().step("a", self.fail)):
+                with self.assertRaisesRegex(RuntimeError, "uncommitted writes"):
+                    testing.call(lambda item, writing=writing, save=save: writing(save), "")
+        self.assertEqual(self.sql("SELECT count(*) FROM account")[0][0], 1)
+
+    def test_a_job_may_commit_and_read_before_each_checkpoint_also_in_the_transaction_of_a_test(self):
+        def handler(bind, item):
+            with orm.Session(bind, join_transaction_mode="create_savepoint") as session:
+                while (line := item.checkpoints.get("line", 1)) <= 3:
+                    session.add(Line(balance=line))
                     session.commit()
+                    session.execute(select(Line)).all()
+                    item.checkpoint("line", line + 1)
+                item.result(str(len(session.execute(select(Line)).all())))
 
-        self.assertEqual((self.run_with_a_stop(handler), calls), (2, list(range(1, 11))))
+        with self.engine().connect() as fixture:
+            fixture.begin()
+            for bind in (fixture, self.engine()):
+                self.assertEqual(testing.call(partial(handler, bind), "", interrupt_after=True).result, b"4")
+                fixture.rollback()
 
 
 class SessionCases:

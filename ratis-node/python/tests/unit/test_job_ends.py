@@ -2,7 +2,6 @@
 
 import asyncio
 import os
-import signal
 import sys
 import threading
 import unittest
@@ -17,7 +16,7 @@ from tests import LIMIT, eventually, start_python
 from tests.clock import virtual_clock
 from tests.unit.test_worker import ACK, EXTEND, GIVE_BACK, TAKE, TRANSACTION, WithEndlessQueue
 
-PUSH, PUSH_WITH_OPTIONS, OPEN_BATCH, CLOSE_BATCH, COUNTED, UNCOUNTED = 0x03, 0x10, 0x56, 0x23, 1, 2
+PUSH, PUSH_WITH_OPTIONS, OPEN_BATCH, CLOSE_BATCH, COUNTED, UNCOUNTED, REJECTED = 0x03, 0x10, 0x56, 0x23, 1, 2, 3
 MODES = ("threads", "tasks", "processes")
 PROGRAM = """
 import asyncio, time
@@ -101,20 +100,14 @@ class JobEndsTest(WithEndlessQueue):
         for handler in (clears, uncancels) if sys.version_info >= (3, 11) else (clears,):
             self.assertEqual(self.at_timeout_and_at_stop("tasks", handler), [ACK, ACK])
 
-    def test_an_exit_with_code_0_is_success_with_the_pushes(self):
+    def test_an_exit_is_never_success(self):
         for mode in MODES:
             for code in (0, None):
-                settled = self.work(mode, lambda item, code=code: (item.push("q", "a"), sys.exit(code)), count=1)
-                self.assertEqual((settled, len(self.executed(PUSH))), ([ACK], 1), mode)
+                with self.assertLogs("ftqueue"):
+                    settled = self.work(mode, lambda item, code=code: (item.push("q", "a"), sys.exit(code)), count=1)
+                self.assertEqual((settled, self.executed(PUSH)), ([REJECTED], []), mode)
             self.assertRaisesRegex(WorkerFaultError, r"SystemExit\(1\)", self.work, mode, lambda item: sys.exit(1), count=1)
-        self.assertEqual(len(testing.call(lambda item: (item.push("q", "a"), sys.exit()), "")), 1)
-
-    def test_the_exit_of_a_signal_handler_in_the_middle_of_a_job_is_no_success(self):
-        self.addCleanup(signal.signal, signal.SIGUSR1, signal.getsignal(signal.SIGUSR1))
-        for on_signal in (lambda *_: sys.exit(0), lambda number, frame: sys.exit()):
-            signal.signal(signal.SIGUSR1, on_signal)
-            self.assertRaises(WorkerFaultError, self.work, "tasks", lambda item: signal.raise_signal(signal.SIGUSR1), count=1)
-            self.assertEqual(self.settlements(), [UNCOUNTED])
+        self.assertRaisesRegex(ftqueue.PermanentFailureError, "standalone_mode", testing.call, lambda item: sys.exit(), "")
 
     def test_one_signal_ends_the_program_after_the_grace_period_and_uses_up_no_delivery(self):
         for mode in MODES:

@@ -88,7 +88,7 @@ class StepsTest(unittest.TestCase):
             (lambda item: item.checkpoint(7, 7), "must be a str"),
             (lambda item: item.step("a", lambda: item.checkpoint("a", 1)), "twice"),
             (lambda item: item.step("a", lambda: item.result("x")), "after the step"),
-            (lambda item: item.step("a", sys.exit), "exit with code 0 has ended step 'a'"),
+            (lambda item: item.step("a", sys.exit), "has called sys.exit"),
             (lambda item: (item.open_batch("b", "q", ""), item.step("a", lambda: item.push("q", "", batch="b"))), "batch 'b'"),
             (lambda item: (item.push("q", "", batch="b"), item.step("a", lambda: item.close_batch("b"))), "batch 'b'"),
             (lambda item: [item.checkpoint(name, "x" * 31_000) for name in "ab"], "too large"),

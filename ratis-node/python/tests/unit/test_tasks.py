@@ -150,8 +150,9 @@ class TasksTest(WithTasks):
             self.assertRaisesRegex(PermanentFailureError, "used its 1 deliveries$", run, task.body(6, 0))
             self.assertRaisesRegex(PermanentFailureError, "the last failed with", run, other.body(6, 2))
 
-    def test_an_exit_with_code_0_has_the_result_none(self):
-        self.assertIsNone(self.tasks.task(name="exit")(lambda: sys.exit(0)).enqueue().result(wait=1))
+    def test_an_exit_with_code_0_fails_for_good(self):
+        task = self.tasks.task(name="exit")(lambda: sys.exit(0))
+        self.assertRaisesRegex(PermanentFailureError, "has called sys.exit", testing.call, self.tasks.handle, task.body())
 
 
 class InMemoryTest(WithTasks):

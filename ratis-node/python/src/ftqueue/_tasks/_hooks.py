@@ -11,7 +11,7 @@ from .._connection._failures import describe, verdict_in
 from .._wire import _task_bodies
 from .._wire._task_bodies import Call
 from .._worker import _django_transactions, _event_loop
-from .._worker._exits import ExitIsSuccess
+from .._worker._calls import exit_failure
 from .._worker._limits import Limits
 from .._worker._run import run_of
 from .._worker._work_item import WorkItem
@@ -75,16 +75,14 @@ class Hooks:
                     _enter(stack, hook, RunningJob(call.task, call.args, call.kwargs, item))
                 run.in_transaction = bool(self._of_job) and _django_transactions.is_any_open()
                 try:
-                    # Inside the hooks, so that the transaction of a hook commits.
-                    with ExitIsSuccess(run):
-                        value = function()
+                    value = function()
                     run.require_finished()
                 finally:
                     context = copy_context()
                     run.raise_if_over()
         except BaseException as error:
             run.failure = error, context or copy_context()
-            if verdict := verdict_in(error):
+            if verdict := verdict_in(error) or exit_failure(item, error):
                 raise verdict from verdict.__cause__
             raise
         return value

@@ -7,9 +7,8 @@ from collections.abc import Callable
 from concurrent.futures import Future
 from functools import partial
 
-from ..errors import WorkerFaultError
+from ..errors import PermanentFailureError, WorkerFaultError
 from . import _spans, _sqlalchemy_writes
-from ._exits import ExitIsSuccess
 from ._once import known, replays
 from ._run import run_of
 from ._work_item import WorkItem, handled
@@ -18,16 +17,13 @@ from ._work_item import WorkItem, handled
 def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException | None:
     """Runs a blocking handler, and returns its failure or None."""
     run = run_of(item)
-    token, exit_is_success, returned = handled.set(item), ExitIsSuccess(run), None
+    token = handled.set(item)
     try:
         with _spans.tracer.attempt(run):
             _sqlalchemy_writes.watch()
             known.adopt(run)
-            with exit_is_success:
-                returned = _waited(handler(item))
-            for result in _parts(returned):
-                with exit_is_success:
-                    _require_done(item, _waited(result))
+            for result in _parts(_waited(handler(item))):
+                _require_done(item, _waited(result))
             run.require_finished()
             require_no_interrupt(item)
             replays.warn_of_uncalled(run)
@@ -44,21 +40,19 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
     """Runs a handler in this task, and raises its failure. The caller deals with a pending interrupt."""
     handled.set(item)
     run = run_of(item)
-    exit_is_success, returned = ExitIsSuccess(run), None
     try:
         with _spans.tracer.attempt(run):
             _sqlalchemy_writes.watch()
             await known.adopt_in_task(run)
-            with exit_is_success:
-                returned = await _awaited(handler(item))
-            for result in _parts(returned):
-                with exit_is_success:
-                    _require_done(item, await _awaited(result))
+            for result in _parts(await _awaited(handler(item))):
+                _require_done(item, await _awaited(result))
             run.require_finished()
             replays.warn_of_uncalled(run)
     except BaseException as raised:
         if not isinstance(raised, GeneratorExit):
             await run.wind_down()
+        if failure := exit_failure(item, raised):
+            raise failure from raised
         raise
     finally:
         run.close()
@@ -73,8 +67,18 @@ def require_no_interrupt(item: WorkItem) -> None:
 def blame(item: WorkItem, raised: BaseException) -> BaseException:
     """Returns a fault of the worker in place of an exception that ends a program or task, unless the worker has caused it."""
     if isinstance(raised, (SystemExit, KeyboardInterrupt, asyncio.CancelledError)) and not run_of(item).interrupted:
-        return WorkerFaultError(f"the handler raised {raised!r}")
+        return exit_failure(item, raised) or WorkerFaultError(f"the handler raised {raised!r}")
     return raised
+
+
+def exit_failure(item: WorkItem, raised: BaseException) -> PermanentFailureError | None:
+    """An exit with code 0 may have rolled back a transaction. It may also follow finished work, which each retry would repeat."""
+    if not isinstance(raised, SystemExit) or raised.code not in (0, None) or run_of(item).interrupted:
+        return None
+    remedy = "return instead, or call a click command with standalone_mode=False"
+    failure = PermanentFailureError(f"the job has called sys.exit, which rolls back any open transaction; {remedy}")
+    failure.__cause__ = raised
+    return failure
 
 
 def is_uncancelled(task: "asyncio.Task[object]") -> bool:

@@ -110,7 +110,7 @@ class HandlerProcess:
         reports = bool(run.failure and self._options.application.launch) and raised is not None and not is_worker_fault(raised)
         self._failed = item if reports else None
         failure, steps = (None, run.output.commands()) if raised is None else (portable(raised), [])
-        return Answer(failure, steps, run.output.whole.value, run.returned_text, run.exited, run.task_failed, reports)
+        return Answer(failure, steps, run.output.whole.value, run.returned_text, run.task_failed, reports)
 
     def _report(self, item: WorkItem, line: str) -> None:
         _deaths.report_here(self._options.application.report_death, item, line, DescribedError(line))

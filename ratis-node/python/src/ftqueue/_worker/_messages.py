@@ -32,8 +32,6 @@ class Save(NamedTuple):
 class MayGoOn(NamedTuple):
     """Asks whether the run may go on."""
 
-    restarts_timeout: bool = False
-
 
 class RunEnds(NamedTuple):
     """The cause decides how the item is settled, whatever the handler still does."""

@@ -41,7 +41,6 @@ class Answer(NamedTuple):
     steps: Sequence[Command[Any]]
     value: bytes | None
     returned_text: bool
-    exited: bool
     task_failed: bool
     holds_failure: bool
 

@@ -155,7 +155,7 @@ class _Process:
         self._kill_after(None)
         run.output.entries = [Entry(answer.steps, run.output.whole)] if answer.steps else []
         run.output.whole.value, run.returned_text = answer.value, answer.returned_text
-        run.exited, run.task_failed = answer.exited, answer.task_failed
+        run.task_failed = answer.task_failed
         if answer.holds_failure and self.state is _State.RUNNING:
             self.state, run.holder = _State.SETTLING, self
         else:

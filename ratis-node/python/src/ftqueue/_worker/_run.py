@@ -34,12 +34,11 @@ from ._effects import Effects
 from ._limits import Limits
 from ._messages import Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
 from ._output import Added, Committed, Origin, PendingOutput, ReturnValue, Scope, handled
+from ._remembered import Memory, RememberedCalls
 from ._rules import Cause, Decision
 
 T = TypeVar("T")
 
-#: The attribute that `note_rollback` sets.
-ROLLED_BACK = "_ftqueue_rolled_back"
 #: True during a call of `once`, including the commit hooks of its database.
 inside_once = ContextVar("ftqueue inside once", default=False)
 
@@ -82,8 +81,6 @@ class StepsOfRun(Protocol):
 
     def wind_down(self) -> Any: ...
 
-    def close(self) -> None: ...
-
 
 class Unstarted(NamedTuple):
     """A call that has returned a coroutine, and where it was made."""
@@ -102,6 +99,8 @@ class Policy(NamedTuple):
     may_crash: bool = True
     #: The task that calls a blocking handler.
     blocking_task: object = None
+    #: What remembers the job's calls, if no cluster does.
+    memory: Memory | None = None
 
 
 class Run:
@@ -152,13 +151,12 @@ class Run:
     failure: tuple[BaseException, Context] | None = None
     #: Has only the variables that make this attempt's span the current one. Run code in a copy of it.
     span_context = Context()
-    #: The handler has ended with `sys.exit(0)`.
-    exited = False
     #: The handler has returned a str or bytes, which is no result.
     returned_text = False
     #: The framework of the task has been told of its failure.
     task_failed = False
     _effects: Effects | None = None
+    _calls: RememberedCalls | None = None
     _pid: int | None = None
 
     # ---- Written by the engine's thread.
@@ -216,6 +214,18 @@ class Run:
             self._effects = self._effects or Effects(_checkpoints.has_serials(self.saved))
             return self._effects
 
+    @property
+    def calls(self) -> RememberedCalls:
+        with self.output.lock:
+            self._calls = self._calls or RememberedCalls(self.item.lease, self.policy.memory)
+            return self._calls
+
+    @property
+    def in_once(self) -> bool:
+        """Whether a push of this thread or task joins the transaction of a `once`."""
+        scope = self.output.by_context()
+        return scope.outer is not None and not scope.step
+
     # ---- The states.
 
     def begin(self, item: Item) -> None:
@@ -229,11 +239,11 @@ class Run:
 
     def close(self) -> None:
         """Notes that the handler has returned or raised."""
-        if self.steps:
-            self.steps.close()
         self._advance(State.RETURNED)
         if self._effects and (skipped := self._effects.skipped):
             log.info("item %s has skipped %d of its calls of once, whose effects had committed before", self.id, skipped)
+        if self._calls and (skipped := self._calls.skipped):
+            log.info("item %s has skipped %d of its pushes, which an earlier run had stored", self.id, skipped)
 
     def leave_handler(self) -> None:
         self.abandoned, self.receive = self.abandoned or self.ending is not None, refuse_late
@@ -388,12 +398,17 @@ class Run:
         self.require_going_on()
         answer: Future[Verdict] = Future()
         answer.set_running_or_notify_cancel()
+        calls = self._calls if isinstance(message, Save) and message.name != _checkpoints.ONCE else None
+        if calls:
+            calls.checkpoint_begins(answer)
 
         def reply(verdict: Verdict) -> None:
             if isinstance(verdict, BaseException):
                 self.raising = self.raising or verdict
             elif isinstance(message, Save):
                 self.note_stored(message)
+                if calls:
+                    calls.checkpoint_is_stored(answer)
             answer.set_result(verdict)
 
         self.send(message, reply)
@@ -446,9 +461,3 @@ def current_run() -> Run | None:
 def current_task() -> object:
     """Returns None outside a task."""
     return asyncio.current_task() if asyncio._get_running_loop() else None
-
-
-def note_rollback(raised: BaseException | None, effect: str = "has rolled back a database transaction") -> None:
-    """Notes that this exception has undone work. If it is an exit with code 0, its job becomes a dead letter."""
-    if isinstance(raised, SystemExit) and not hasattr(raised, ROLLED_BACK):
-        setattr(raised, ROLLED_BACK, effect)

@@ -16,7 +16,7 @@ from ..records import Progress
 from . import _clock
 from ._excuses import stops
 from ._insisting import is_cancelled, is_lost
-from ._messages import MayGoOn, Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
+from ._messages import Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
 from ._run import Run
 
 _PROGRESS_SECONDS = 1.0
@@ -57,14 +57,12 @@ class Saves:
             run.saving.add_done_callback(partial(self._answer, run, reply))
         else:
             if isinstance(message, RunEnds) and run.saving and type(message.cause) is JobInterrupted:
-                # A stop keeps the checkpoints that a commit has released. Nobody waits for those.
+                # A stop keeps a checkpoint that another thread is storing.
                 run.saving.add_done_callback(lambda _: run.end(message.cause))
             elif isinstance(message, RunEnds):
                 run.end(message.cause)
             elif run.overdue:
                 run.end(InterruptedError("its next checkpoint or step came too late"))
-            elif isinstance(message, MayGoOn) and message.restarts_timeout:
-                run.restart_timeout(self._worker._timeout(run))
             reply(self._verdict(run))
 
     async def _save_after(self, earlier: "asyncio.Task[None] | None", run: Run, save: Save) -> None:

@@ -267,7 +267,9 @@ class Settlement:
             if used_up := run.limits.used_up(item.deliveries):
                 stored = f"{used_up}; caused by {reason}"
             else:
-                settle = partial(commands.release, item, delay=decision.delay / 1000)
+                settle = partial(
+                    commands.release, item, delay=decision.delay / 1000, forget_calls=retry_delay(raised) is not None
+                )
         try:
             dead = await self._give_back(run, settle, with_frames(stored, raised))
         finally:

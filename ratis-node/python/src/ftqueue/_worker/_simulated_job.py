@@ -18,6 +18,7 @@ from ..items import Lease
 from ..records import Progress
 from ._messages import Message, Reply, RunEnds, Save, Verdict
 from ._output import Added, Committed
+from ._remembered import Memory
 from ._run import Policy, Run, run_of
 from ._work_item import WorkItem
 
@@ -87,6 +88,7 @@ class SimulatedJob:
         given = self._fields.pop("checkpoints", {})
         self._saved = {_checkpoints.checked_name(name): _checkpoints.encode(name, value) for name, value in given.items()}
         self._options: dict[bytes, Mapping[str, Any]] = {}
+        self._calls: Memory = {}
         self._interrupted_at: set[object] = set()
         #: The committed effects of this run and of the one before, by their serials.
         self._unsent: dict[int, Committed] = {}
@@ -101,7 +103,7 @@ class SimulatedJob:
             item = replace(item, _run=Run(), _saved=dict(self._saved), **self._fields)
             item.deliveries += lost_acknowledgements
             run, item._options = run_of(item), self._options
-            run.policy = Policy(faults.twice or faults.after_each or bool(faults.names), False, blocking_task)
+            run.policy = Policy(faults.twice or faults.after_each or bool(faults.names), False, blocking_task, self._calls)
             run.receive, self._stopping, self._stopped = self._receive, False, False
             self._unreplayed, self._unsent = self._unsent, run.unsent
             yield item
@@ -151,6 +153,7 @@ class SimulatedJob:
         if excess := _checkpoints.excess(saved, len(self._body)):
             return PermanentFailureError(excess)
         self._saved = saved
+        self._calls.clear()
         self._push(save.results)
         faults.reached.add(save.name)
         place = (save.name, save.value) if faults.after_each else save.name

@@ -1,13 +1,12 @@
 """Follows the transactions of SQLAlchemy that a job writes in, by their events. It imports nothing that the program has not."""
 
-import gc
 import re
 import sys
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, NamedTuple
+from typing import Any
 from weakref import WeakKeyDictionary, WeakSet, ref
 
 from . import _savepoints
@@ -26,7 +25,8 @@ _lock = threading.Lock()
 _watched: set[str] = set()
 #: The newest transaction of each Connection and Session that a job has used.
 _newest: WeakKeyDictionary[Any, "Transaction"] = WeakKeyDictionary()
-_rolled_back_savepoints: WeakSet[Any] = WeakSet()
+#: In a test, the transaction of any other Connection is that of a fixture, and never commits.
+_begun_in_jobs: WeakSet[Any] = WeakSet()
 #: The sessions that the function of `once` has begun, and whether each was closed with changes.
 _sessions_in_once: ContextVar[dict[Any, bool] | None] = ContextVar("ftqueue sessions", default=None)
 #: The connection or session of `once`, while its function runs.
@@ -38,8 +38,6 @@ class Transaction:
 
     def __init__(self, owner: Any) -> None:
         self.owner, self._begun = ref(owner), ref(owner.get_transaction())
-        #: Is final only when it is no longer open.
-        self.committed = False
 
     @property
     def is_open(self) -> bool:
@@ -53,45 +51,18 @@ class Transaction:
         return self.is_open and (not hasattr(owner, "identity_map") or _has_changes(owner))
 
 
-class _Savepoint(NamedTuple):
-    """It is decided when its transaction is."""
-
-    begun: Any
-    is_open: bool = False
-
-    @property
-    def committed(self) -> bool:
-        return self.begun not in _rolled_back_savepoints
-
-
-#: What must commit before a checkpoint.
-Writes = frozenset[Transaction | _Savepoint]
-
-
-def watch() -> bool:
-    """Is called before each handler. Returns whether a part of SQLAlchemy has been imported since the last call."""
-    if "sqlalchemy" not in sys.modules:
-        return False
-    with _lock:
-        before = len(_watched)
-        _listen(
-            "sqlalchemy",
-            "Engine",
-            after_cursor_execute=_executed,
-            commit=_commits,
-            handle_error=_failed,
-            rollback_savepoint=_rolls_back,
-        )
-        _listen(
-            "sqlalchemy.orm",
-            "Session",
-            after_transaction_create=_begins,
-            after_attach=_used,
-            after_commit=_has_committed,
-            after_rollback=_rolls_back,
-            after_soft_rollback=lambda session, transaction: _savepoints.rolls_back(transaction),
-        )
-        return len(_watched) > before
+def watch() -> None:
+    """Is called before each handler and checkpoint, so it misses the first writes of a handler that imports SQLAlchemy itself."""
+    if "sqlalchemy" in sys.modules:
+        with _lock:
+            _listen("sqlalchemy", "Engine", begin=_connection_begins, after_cursor_execute=_executed)
+            _listen(
+                "sqlalchemy.orm",
+                "Session",
+                after_transaction_create=_begins,
+                after_attach=_used,
+                after_soft_rollback=lambda session, transaction: _savepoints.rolls_back(transaction),
+            )
 
 
 def _listen(module: str, name: str, **listeners: object) -> None:
@@ -101,24 +72,12 @@ def _listen(module: str, name: str, **listeners: object) -> None:
             sys.modules["sqlalchemy.event"].listen(target, event, listener)
 
 
-def uncommitted(run: Run, scope: Scope) -> Writes:
-    """Returns the transactions with writes on which a checkpoint in this scope may rely. Steps that run beside it don't count."""
-    if watch():
-        # The handler itself has imported it, so no event has told of its first writes.
-        kinds = sys.modules["sqlalchemy"].Connection, getattr(sys.modules.get("sqlalchemy.orm"), "Session", ())
-        for each in gc.get_objects():
-            if issubclass(type(each), kinds):
-                _note(run, each)
+def has_uncommitted(run: Run, scope: Scope) -> bool:
+    """Tells whether a checkpoint in this scope may rely on uncommitted writes. Steps that run beside it don't count."""
+    watch()
     with run.output.lock:
         own = [each for each, users in run.transactions.items() if any(user.ended or user in scope.chain() for user in users)]
-    writes: set[Transaction | _Savepoint] = set()
-    for each in own:
-        if (owner := each.owner()) is not None and each.has_writes:
-            # A session on a connection leaves the commit to that.
-            bind = getattr(owner, "bind", None)
-            writes.add((_note(run, bind) if isinstance(bind, sys.modules["sqlalchemy"].Connection) else None) or each)
-            writes.update(map(_Savepoint, filter(None, [owner.get_nested_transaction()])))
-    return frozenset(writes)
+    return any(each.has_writes for each in own)
 
 
 @contextmanager
@@ -169,15 +128,19 @@ def _has_changes(session: Any) -> bool:
     return bool(session.new or session.deleted) or any(map(session.is_modified, session.dirty))
 
 
-def _note(run: Run, owner: Any) -> Transaction | None:
+def _note(run: Run, owner: Any) -> None:
     if owner.get_transaction() is None:
-        return None
+        return
     with run.output.lock:
         if not (transaction := _newest.get(owner)) or not transaction.is_open:
             transaction = _newest[owner] = Transaction(owner)
             run.transactions = {each: users for each, users in run.transactions.items() if each.is_open}
         run.transactions.setdefault(transaction, set()).add(run.output.by_context())
-    return transaction
+
+
+def _connection_begins(connection: Any) -> None:
+    if current_run():
+        _begun_in_jobs.add(connection)
 
 
 def _begins(session: Any, transaction: Any) -> None:
@@ -202,25 +165,6 @@ def _executed(connection: Any, cursor: object, statement: str, parameters: objec
             " session that once has, as in Session(connection)"
         )
     run = None if inside_once.get() else current_run()
-    if run and WRITE.match(statement) and not getattr(connection, "_is_autocommit_isolation", bool)():
+    is_write = run and WRITE.match(statement) and not getattr(connection, "_is_autocommit_isolation", bool)()
+    if run and is_write and (run.policy.may_crash or connection in _begun_in_jobs):
         _note(run, connection)
-
-
-def _commits(owner: Any, committed: bool = True) -> None:
-    if (transaction := _newest.get(owner)) and transaction.is_open:
-        transaction.committed = committed
-
-
-def _has_committed(session: Any) -> None:
-    _commits(session, not session.in_nested_transaction())
-
-
-def _rolls_back(owner: Any, *details: object) -> None:
-    if owner in _newest and (savepoint := owner.get_nested_transaction()):
-        _rolled_back_savepoints.add(savepoint)
-
-
-def _failed(context: Any) -> None:
-    """The event of a connection comes before its commit, which can fail."""
-    if context.connection is not None:
-        _commits(context.connection, False)

@@ -16,12 +16,11 @@ from .._wire import _checkpoints, _task_bodies, _tracing
 from .._wire._pushes import overtaken_batch
 from ..errors import JobInterrupted, PermanentFailureError
 from . import _django_transactions, _driver_transactions, _sqlalchemy_writes
-from ._deferred import DeferredSaves
 from ._messages import MayGoOn, Save, Verdict
 from ._once.database import resolved
 from ._output import Added, Scope, commands_of
 from ._progress import ProgressReports
-from ._run import Run, current_task, inside_once, note_rollback
+from ._run import Run, current_task, inside_once
 
 #: Bounds the wait of a stop or a failure for other steps, which may in turn wait for the handler.
 _LONGEST_PAUSE_SECONDS = 10
@@ -38,8 +37,6 @@ class Steps:
         self._names: dict[str, bool] = {}
         #: The steps that the worker is storing. A task that is cancelled meanwhile may call its step again.
         self._storing: dict[str, Future[Verdict]] = {}
-        self._has_saved = False
-        self.deferred = DeferredSaves(run, self._save, lambda name: self._names.pop(name, None))
 
     @staticmethod
     def of(run: Run) -> "Steps":
@@ -67,21 +64,16 @@ class Steps:
         self._require_complete()
         self._require_finished_within(self._output.whole)
 
-    def close(self) -> None:
-        self.deferred.close()
-
     def wind_down(self) -> Any:
         """For a handler that has raised: lets running steps finish, as those that `gather` leaves behind. In a task, await it."""
 
         async def work() -> None:
             await self._pause_until(lambda: not self._output.open)
-            self.deferred.release()
             self.progress.flush()
 
         return self._run_here(work())
 
     def _require_complete(self) -> None:
-        self.deferred.release()
         self._run.raise_if_over()
         if self._output.incomplete:
             raise RuntimeError(self._output.incomplete)
@@ -131,14 +123,14 @@ class Steps:
         scope = self._output.current()
         if not all(each.step for each in scope.chain()[1:]):
             raise _in_transaction(name)
-        answer, may_stop = self._save_or_defer(name, value, False, scope.chain())
-        await self._stop_if(await self._await(answer) and may_stop, scope)
+        await self._require_committed(name, scope)
+        await self._stop_if(await self._await(self._save(name, value, scope.chain())), scope)
 
     async def _step(self, name: str, function: Callable[[], object]) -> Any:
         try:
             if name in self._storing:
                 await self._await(self._storing[name])
-            value = self._run.saved.get(name) or self.deferred.values().get(name) or await self._run_step(name, function)
+            value = self._run.saved.get(name) or await self._run_step(name, function)
         except BaseException:
             self._names.pop(name, None)
             raise
@@ -148,27 +140,24 @@ class Steps:
         with self._run.scope(name) as scope:
             if self._run.abandoned and scope.outer is self._output.whole:
                 raise JobInterrupted("the handler has failed")
-            stops = await self._await(self._run.ask(MayGoOn()))
-            await self._stop_if(stops and (self.deferred.allows_stop() or not self._uncommitted(scope)), scope)
+            await self._require_committed(name, scope)
+            await self._stop_if(await self._await(self._run.ask(MayGoOn())), scope)
             value = await self._call(name, function)
             self._require_finished_within(scope)
             self._checked(name)
             encoded = _value_of_step(name, value)
-            self._storing[name], may_stop = self._save_or_defer(name, encoded, True, [scope])
+            await self._require_committed(name, scope)
+            self._storing[name] = self._save(name, encoded, [scope])
             scope.sent = True
             stops = await self._await(self._storing[name])
             del self._storing[name]
-            await self._stop_if(stops and may_stop, scope)
+            await self._stop_if(stops, scope)
         return encoded
 
     async def _call(self, name: str, function: Callable[[], object]) -> object:
-        try:
-            value = function()
-            while self._is_async() and inspect.isawaitable(value):
-                value = await value
-        except SystemExit as raised:
-            note_rollback(raised, f"has ended step {name!r} before it was stored")
-            raise
+        value = function()
+        while self._is_async() and inspect.isawaitable(value):
+            value = await value
         if isinstance(value, Added):
             return None
         if _task_bodies.is_undone(value):
@@ -182,23 +171,22 @@ class Steps:
         inner = [each for each in self._output.open if each is not scope and scope in each.chain()]
         _refuse_unfinished(f"step {each.step!r}" if each.step else "once" for each in inner)
 
-    def _save_or_defer(self, name: str, value: bytes, is_step: bool, owners: Sequence[Scope]) -> tuple[Future[Verdict], bool]:
-        """Also returns whether a stop may end the run here. It may not if that would drop a step, or all of its work."""
-        self._run.require_going_on()
-        if excess := _checkpoints.excess({name: value}):
-            self._run.end_here(PermanentFailureError(excess))
-        if not self._has_saved:
-            self._has_saved = True
-            _driver_transactions.warn_if_open()
-        if self.deferred.hold(name, value, owners, self._uncommitted(owners[-1])):
-            return self._run.ask(MayGoOn(restarts_timeout=True)), not is_step and self.deferred.allows_stop(but=1)
-        return self._save(name, value, owners), True
-
-    def _uncommitted(self, scope: Scope) -> _sqlalchemy_writes.Writes:
-        return _sqlalchemy_writes.uncommitted(self._run, scope) if self._run.receive else frozenset()
+    async def _require_committed(self, name: str, scope: Scope) -> None:
+        """Otherwise the next run would skip writes that a stop or a failure has rolled back."""
+        if not self._run.receive:
+            return
+        has_writes = _sqlalchemy_writes.has_uncommitted(self._run, scope)
+        for connection in _driver_transactions.open_connections():
+            has_writes = has_writes or await _driver_transactions.has_writes(connection, self._is_async())
+        if has_writes:
+            remedy = "commit before each checkpoint and step, and at the end of a step's function"
+            raise RuntimeError(f"{name!r} cannot be stored beside uncommitted writes, which could still roll back; {remedy}")
 
     def _save(self, name: str, value: bytes, owners: Sequence[Scope]) -> Future[Verdict]:
         """Hands the results of the scopes to the worker. From then on they are stored, or else the run is over."""
+        self._run.require_going_on()
+        if excess := _checkpoints.excess({name: value}):
+            self._run.end_here(PermanentFailureError(excess))
         with self._output.lock:
             entries = self._output.going_with(owners)
             results, committed = commands_of(entries), [each.committed for each in entries if each.committed]

@@ -58,8 +58,7 @@ class WorkItem(Item):
     @property
     def checkpoints(self) -> Mapping[str, Any]:
         """A read-only copy of the values that its checkpoints and steps have so far, as read from JSON."""
-        deferred = Steps.of(self._run).deferred.values() if self._run.steps else {}
-        return MappingProxyType(_checkpoints.values(self._saved | deferred))
+        return MappingProxyType(_checkpoints.values(self._saved))
 
     push = _push(commands.push)
     open_batch = _open_batch(commands.open_batch)
@@ -99,7 +98,7 @@ class WorkItem(Item):
         """Stores a JSON value for later deliveries, together with the pushes so far. In async code, await it.
 
         Returns None when a majority has both, and restarts the timeout. Raises JobInterrupted if the run must end, TypeError for
-        a value that is not JSON, and RuntimeError inside a transaction of Django or `once`.
+        a value that is not JSON, and RuntimeError inside a transaction of Django or `once`, or beside uncommitted writes.
         """
         return Steps.of(self._run).checkpoint(name, value)
 

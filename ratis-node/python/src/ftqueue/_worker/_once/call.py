@@ -20,7 +20,7 @@ from ...errors import PermanentFailureError
 from .. import _search_path
 from .._output import Committed, commands_of
 from .._presence import warn_once
-from .._run import Run, inside_once, note_rollback
+from .._run import Run, inside_once
 from .._sqlalchemy_writes import requiring_flush, warning_of_others
 from . import dialects, drivers, known, outcome, owed, replays
 from .cleanup import Cleanup
@@ -245,14 +245,10 @@ class _Call:
 
     async def _call(self, database: Database) -> bytes:
         self._called = True
-        try:
-            with guarded(database.connection), requiring_flush(database.connection), warning_of_others(database.connection):
-                value = self._function(database.connection) if self.takes_connection else self._function()
-                if database.is_async:
-                    value = await resolved(value)
-        except SystemExit as raised:
-            note_rollback(raised)
-            raise
+        with guarded(database.connection), requiring_flush(database.connection), warning_of_others(database.connection):
+            value = self._function(database.connection) if self.takes_connection else self._function()
+            if database.is_async:
+                value = await resolved(value)
         if inspect.iscoroutine(value):
             value.close()
             raise TypeError(f"the function of once {self._name!r} is async, but the connection is not; use a plain function")

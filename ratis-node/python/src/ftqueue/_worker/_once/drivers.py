@@ -44,11 +44,11 @@ async def opened(source: Any) -> AsyncIterator[Database]:
     if is_engine(source):
         connection = await resolved(source.connect())
         try:
-            yield _adapted(connection)
+            yield adapted(connection)
         finally:
             await resolved(connection.close())
         return
-    database = _adapted(source() if is_a(source, "sqlalchemy.scoped_session", "sqlalchemy.async_scoped_session") else source)
+    database = adapted(source() if is_a(source, "sqlalchemy.scoped_session", "sqlalchemy.async_scoped_session") else source)
     if _users.setdefault(id(database.connection), database) is not database:
         raise MisuseError("another job has its transaction on this connection; give each job a connection of its own")
     try:
@@ -57,7 +57,7 @@ async def opened(source: Any) -> AsyncIterator[Database]:
         del _users[id(database.connection)]
 
 
-def _adapted(connection: Any) -> Database:
+def adapted(connection: Any) -> Database:
     if isinstance(connection, Database):
         return connection
     awaited = is_async(connection)
