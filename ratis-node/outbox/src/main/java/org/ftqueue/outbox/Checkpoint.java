@@ -59,14 +59,26 @@ record Checkpoint(int queueId, long number, List<RowKey> rows) {
         }
     }
 
-    private static QueueDetails existing(FtqClient client, Label label) throws InterruptedException {
+    /** Returns the details of the checkpoint's queue; empty if there is no checkpoint. Changes nothing. */
+    static Optional<QueueDetails> queue(FtqClient client, Label label) throws InterruptedException {
         try {
-            QueueDetails details = await(client.details(QueueRef.of(label)));
-            if (details.summary().size() + details.leased() + details.delayed() > 0) {
-                return details;
-            }
+            return Optional.of(await(client.details(QueueRef.of(label))))
+                    .filter(details -> details.summary().size() + details.leased() + details.delayed() > 0);
         } catch (RejectedException e) {
             rethrowUnless(Reason.NO_SUCH_QUEUE, e);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether this is still the checkpoint in that queue. */
+    boolean isIn(QueueDetails queue) {
+        return queue.summary().id() == queueId && queue.summary().pushed() - 1 == number;
+    }
+
+    private static QueueDetails existing(FtqClient client, Label label) throws InterruptedException {
+        Optional<QueueDetails> found = queue(client, label);
+        if (found.isPresent()) {
+            return found.get();
         }
         QueueRef queue = QueueRef.of(await(client.create(label)));
         // With a limit of one item, only one of several relays pushes the first checkpoint.

@@ -12,6 +12,7 @@ enum Dialect {
     POSTGRESQL,
     /** Also MariaDB. */
     MYSQL,
+    SQLITE,
     H2;
 
     /** Is part of the error that {@link #onPrimary} raises. */
@@ -23,8 +24,9 @@ enum Dialect {
         return switch (product) {
             case "PostgreSQL" -> POSTGRESQL;
             case "MySQL", "MariaDB" -> MYSQL;
+            case "SQLite" -> SQLITE;
             case "H2" -> H2;
-            default -> throw new SQLException("the outbox needs PostgreSQL, MySQL, MariaDB or H2, not " + product);
+            default -> throw new SQLException("the outbox needs PostgreSQL, MySQL, MariaDB, SQLite or H2, not " + product);
         };
     }
 
@@ -33,7 +35,7 @@ enum Dialect {
         return switch (this) {
             case POSTGRESQL ->
                 "CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END";
-            case MYSQL, H2 -> "TRUE";
+            case MYSQL, SQLITE, H2 -> "TRUE";
         };
     }
 
@@ -42,7 +44,7 @@ enum Dialect {
         return switch (this) {
             case POSTGRESQL -> "SELECT " + expressions + " WHERE " + durably();
             // INSERT ... SELECT would take MariaDB's table-wide AUTO-INC lock.
-            case MYSQL, H2 -> "VALUES (" + expressions + ")";
+            case MYSQL, SQLITE, H2 -> "VALUES (" + expressions + ")";
         };
     }
 
@@ -58,7 +60,7 @@ enum Dialect {
             // Here a cast only warns, but an overflow is an error. Later versions of MariaDB give read_only as a word.
             case MYSQL ->
                 "EXP(IF(CAST(@@global.read_only AS BINARY) IN ('0', 'OFF') AND NOT @@global.innodb_read_only, 0, 1000)) = 1";
-            case H2 -> "TRUE";
+            case SQLITE, H2 -> "TRUE";
         };
     }
 
@@ -80,23 +82,24 @@ enum Dialect {
                 : statement;
     }
 
-    /** Returns an expression for the names of the outbox's database and schema; it is empty on H2. */
-    String place() {
+    /** Returns an expression for the microseconds since this time. */
+    String ageMicros(String time) {
         return switch (this) {
-            case POSTGRESQL ->
-                "(SELECT current_database() || '.' || relnamespace::regnamespace::text FROM pg_class WHERE oid = to_regclass('ftq_outbox'))";
-            case MYSQL -> "DATABASE()";
-            case H2 -> "''";
+            case POSTGRESQL -> "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP - " + time + ") * 1000000 AS BIGINT)";
+            case MYSQL -> "TIMESTAMPDIFF(MICROSECOND, " + time + ", UTC_TIMESTAMP(6))";
+            case SQLITE -> "CAST(round((julianday('now') - julianday(" + time + ")) * 86400000) AS INTEGER) * 1000";
+            case H2 -> "DATEDIFF(MICROSECOND, " + time + ", CURRENT_TIMESTAMP)";
         };
     }
 
-    /** Returns an expression for the microseconds since the oldest row was created; it is NULL without rows. */
-    String ageMicros() {
-        return switch (this) {
-            case POSTGRESQL -> "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP - min(created_at)) * 1000000 AS BIGINT)";
-            case MYSQL -> "TIMESTAMPDIFF(MICROSECOND, min(created_at), UTC_TIMESTAMP(6))";
-            case H2 -> "DATEDIFF(MICROSECOND, min(created_at), CURRENT_TIMESTAMP)";
-        };
+    /** Returns an expression for the bytes of a column. SQLite has OCTET_LENGTH only since 3.43. */
+    String bytesOf(String column) {
+        return this == SQLITE ? "length(CAST(" + column + " AS BLOB))" : "OCTET_LENGTH(" + column + ")";
+    }
+
+    /** Returns the name of the function that gives the largest of its arguments. */
+    String greatest() {
+        return this == SQLITE ? "max" : "GREATEST";
     }
 
     /**

@@ -35,6 +35,18 @@ final class HeldBatches {
         this.dueAtNanos = clock.monotonicNanos();
     }
 
+    /** Returns whether {@link #due} has rows. If it has none, a pause begins. */
+    boolean isDue() throws SQLException {
+        if (clock.monotonicNanos() - dueAtNanos < 0) {
+            return false;
+        }
+        readReasons();
+        if (reported.isEmpty()) {
+            dueAtNanos = clock.monotonicNanos() + PAUSE_NANOS;
+        }
+        return !reported.isEmpty();
+    }
+
     /** Returns the next page and begins a pause; returns no rows during a pause. */
     List<Held> due() throws SQLException {
         if (clock.monotonicNanos() - dueAtNanos < 0) {

@@ -2,6 +2,7 @@ package org.ftqueue.outbox;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -15,8 +16,11 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** The outbox table in an application's PostgreSQL, MySQL, MariaDB or H2 database. Thread-safe; all methods block. */
+/** The outbox table in an application's PostgreSQL, MySQL, MariaDB, SQLite or H2 database. Thread-safe; all methods block. */
 public final class Outbox {
+    /** The name by which a connection finds the table on its own search path. */
+    static final String TABLE = "ftq_outbox";
+
     private static final Randomness TOKENS = Randomness.system();
 
     private Outbox() {}
@@ -64,7 +68,7 @@ public final class Outbox {
     /**
      * Returns the SQL of {@link #createTables} and {@link #addReadableColumns}, for a migration tool. It can run more than once.
      *
-     * @param database {@code postgresql}, {@code mysql}, {@code mariadb} or {@code h2}; or {@code sqlite}, which has only the table of {@link Once}
+     * @param database {@code postgresql}, {@code mysql}, {@code mariadb}, {@code sqlite} or {@code h2}
      * @throws IllegalArgumentException for any other name
      */
     public static String schema(String database) {
@@ -72,10 +76,10 @@ public final class Outbox {
             case "postgresql" -> Schema.script(Dialect.POSTGRESQL) + "\n" + OnceDialect.POSTGRESQL.script();
             case "mysql", "mariadb" -> Schema.script(Dialect.MYSQL) + "\n" + OnceDialect.MYSQL.script();
             case "h2" -> Schema.script(Dialect.H2) + "\n" + OnceDialect.H2.script();
-            case "sqlite" -> OnceDialect.SQLITE.script();
+            case "sqlite" -> Schema.script(Dialect.SQLITE) + "\n" + OnceDialect.SQLITE.script();
             default ->
                 throw new IllegalArgumentException("the outbox has no tables for '" + database
-                        + "'; name postgresql, mysql, mariadb or h2, or sqlite for ftq_once alone");
+                        + "'; name postgresql, mysql, mariadb, sqlite or h2");
         };
     }
 
@@ -91,16 +95,7 @@ public final class Outbox {
      */
     public static void push(Connection transaction, Label queue, byte[] body, PushOptions options) throws SQLException {
         LibraryVersions.requireOne();
-        long latestMillis = Clock.system().timeOfDayMillis() + PushOptions.MAX_MILLIS;
-        if (options.dueAt().filter(due -> due.toEpochMilli() > latestMillis).isPresent()) {
-            throw new IllegalArgumentException("an item is due in at most 366 days, not at "
-                    + options.dueAt().orElseThrow());
-        }
-        insert(
-                transaction,
-                queue.toString(),
-                options.batch(),
-                new QueueCommand.Push(QueueRef.of(queue), List.of(body), options));
+        insert(transaction, TABLE, new QueueCommand.Push(QueueRef.of(queue), List.of(body), options));
     }
 
     /**
@@ -110,27 +105,61 @@ public final class Outbox {
      */
     public static void openBatch(Connection transaction, BatchDefinition batch) throws SQLException {
         LibraryVersions.requireOne();
-        if (batch.parent().isPresent()) {
-            throw new IllegalArgumentException("the parent of batch '" + batch.name()
-                    + "' could finish before the outbox has opened it; open it outside the transaction");
-        }
-        insert(transaction, OutboxTable.NO_QUEUE, Optional.of(batch.name()), new QueueCommand.OpenBatch(batch));
+        insert(transaction, TABLE, new QueueCommand.OpenBatch(batch));
     }
 
     /** Closes a batch if the connection's transaction commits, after its members of this and all earlier transactions have arrived. */
     public static void closeBatch(Connection transaction, Label name) throws SQLException {
         LibraryVersions.requireOne();
-        insert(transaction, OutboxTable.NO_QUEUE, Optional.of(name), new QueueCommand.CloseBatch(name));
+        insert(transaction, TABLE, new QueueCommand.CloseBatch(name));
     }
 
-    private static void insert(Connection transaction, String queue, Optional<Label> batch, QueueCommand command)
+    /** Checks a push, or the opening or closing of a batch, and inserts it into the table of this name. Returns its token. */
+    static long insert(Connection transaction, String table, QueueCommand command) throws SQLException {
+        if (command instanceof QueueCommand.Push push) {
+            check(push);
+            String queue = push.queue() instanceof QueueRef.ByLabel named
+                    ? named.label().toString()
+                    : push.queue().toString();
+            return insert(transaction, table, queue, push.options().batch(), command);
+        } else if (command instanceof QueueCommand.OpenBatch open) {
+            if (open.batch().parent().isPresent()) {
+                throw new IllegalArgumentException("the parent of batch '" + open.batch().name()
+                        + "' could finish before the outbox has opened it; open it outside the transaction");
+            }
+            return insert(transaction, table, OutboxTable.NO_QUEUE, Optional.of(open.batch().name()), command);
+        } else if (command instanceof QueueCommand.CloseBatch close) {
+            return insert(transaction, table, OutboxTable.NO_QUEUE, Optional.of(close.name()), command);
+        } else {
+            throw new IllegalArgumentException("the outbox takes only pushes, and the opening and closing of batches");
+        }
+    }
+
+    private static void check(QueueCommand.Push push) {
+        long latestMillis = Clock.system().timeOfDayMillis() + PushOptions.MAX_MILLIS;
+        Optional<Instant> late = push.options().dueAt().filter(due -> due.toEpochMilli() > latestMillis);
+        if (late.isPresent()) {
+            throw new IllegalArgumentException("an item is due in at most 366 days, not at " + late.get());
+        }
+        // A row must fit one command beside the checkpoint. Each body is stored with its length.
+        long bytes = push.items().stream().mapToLong(body -> Integer.BYTES + body.length).sum();
+        if (bytes > Integer.BYTES + Item.MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "the bodies of one push in a transaction have at most 1 MiB together; push them one by one");
+        }
+    }
+
+    private static long insert(Connection transaction, String table, String queue, Optional<Label> batch, QueueCommand command)
             throws SQLException {
+        long token = TOKENS.bits64();
         OutboxTable.insert(
                 transaction,
-                TOKENS.bits64(),
+                table,
+                token,
                 queue,
                 batch.map(Label::toString).orElse(null),
                 command instanceof QueueCommand.CloseBatch,
                 QueueOps.encode(command));
+        return token;
     }
 }

@@ -28,8 +28,8 @@ final class OutboxTable {
     /** A row of a batch waits for an earlier one that is held. A row that closes the batch waits for all earlier ones. */
     private static final String NOT_WAITING_FOR_ITS_BATCH = """
             CASE WHEN batch IS NULL THEN TRUE
-                 WHEN id >= (SELECT min(e.id) FROM ftq_outbox e WHERE e.held = TRUE AND e.batch = o.batch) THEN FALSE
-                 WHEN closes THEN id = (SELECT min(e.id) FROM ftq_outbox e WHERE e.held = FALSE AND e.batch = o.batch)
+                 WHEN id >= (SELECT min(e.id) FROM %1$s e WHERE e.held = TRUE AND e.batch = o.batch) THEN FALSE
+                 WHEN closes THEN id = (SELECT min(e.id) FROM %1$s e WHERE e.held = FALSE AND e.batch = o.batch)
                  ELSE TRUE END""";
 
     /** With {@link #ROUND_BYTES} or one largest push, their keys still fit one command. */
@@ -92,12 +92,17 @@ final class OutboxTable {
         this.statements = new Statements(database);
     }
 
+    Statements statements() {
+        return statements;
+    }
+
+    /** @param table its name in SQL */
     static void insert(
-            Connection transaction, long token, String queue, @Nullable String batch, boolean closes, byte[] push)
+            Connection transaction, String table, long token, String queue, @Nullable String batch, boolean closes, byte[] push)
             throws SQLException {
         Dialect dialect = Dialect.of(transaction);
         try (PreparedStatement insert = transaction.prepareStatement(
-                "INSERT INTO ftq_outbox (token, queue, push, batch, closes) " + dialect.values("?, ?, ?, ?, ?"))) {
+                "INSERT INTO " + table + " (token, queue, push, batch, closes) " + dialect.values("?, ?, ?, ?, ?"))) {
             insert.setLong(1, token);
             dialect.setText(insert, 2, queue);
             insert.setBytes(3, push);
@@ -111,6 +116,19 @@ final class OutboxTable {
         return statements.dialect();
     }
 
+    private OutboxName name() throws SQLException {
+        return statements.name();
+    }
+
+    private String rows() throws SQLException {
+        return name().rows();
+    }
+
+    /** Returns the checkpoint's queue as it was last read. Does not block. */
+    Optional<Label> lastCheckpointQueue() {
+        return durableIdentity.stream().findFirst().map(Identity::checkpointQueue);
+    }
+
     /** Returns the identity, which the first relay of a database chooses. */
     Identity identity() throws SQLException {
         List<Identity> found = identities();
@@ -119,9 +137,10 @@ final class OutboxTable {
         }
         try {
             statements.update(
-                    "INSERT INTO ftq_outbox_identity (id, checkpoint_queue, place) "
-                            + dialect().values("1, ?, " + dialect().place()),
-                    newLabel());
+                    "INSERT INTO " + name().identity() + " (id, checkpoint_queue, place) "
+                            + dialect().values("1, ?, " + name().place()),
+                    newLabel(),
+                    name().placeName());
         } catch (SQLException e) {
             if (identities().isEmpty()) {
                 throw e;
@@ -133,10 +152,11 @@ final class OutboxTable {
     /** Chooses a new identity, unless another relay has replaced this one. */
     void replace(Identity old) throws SQLException {
         statements.update(
-                "UPDATE ftq_outbox_identity SET checkpoint_queue = ?, place = "
-                        + dialect().place() + " WHERE checkpoint_queue = ? AND "
+                "UPDATE " + name().identity() + " SET checkpoint_queue = ?, place = "
+                        + name().place() + " WHERE checkpoint_queue = ? AND "
                         + dialect().durably(),
                 newLabel(),
+                name().placeName(),
                 old.checkpointQueue().toString());
     }
 
@@ -145,12 +165,12 @@ final class OutboxTable {
     }
 
     private List<Identity> identities() throws SQLException {
-        String sql = "SELECT checkpoint_queue, place <> " + dialect().place() + " FROM ftq_outbox_identity WHERE "
+        String sql = "SELECT checkpoint_queue, place <> " + name().place() + " FROM " + name().identity() + " WHERE "
                 + dialect().onPrimary();
         Statements.Reader<Identity> reader = row -> new Identity(Label.of(row.getString(1)), row.getBoolean(2));
-        List<Identity> found = statements.query(sql, reader);
+        List<Identity> found = statements.query(sql, reader, name().placeName());
         if (!found.equals(durableIdentity)) {
-            found = statements.queryDurable(sql, reader);
+            found = statements.queryDurable(sql, reader, name().placeName());
             durableIdentity = found;
             if (dialect() == Dialect.MYSQL) {
                 warnOfLostCommits();
@@ -163,7 +183,7 @@ final class OutboxTable {
     private void warnOfLostCommits() throws SQLException {
         int setting = statements
                 .query(
-                        "SELECT @@global.innodb_flush_log_at_trx_commit, count(*) FROM ftq_outbox_identity",
+                        "SELECT @@global.innodb_flush_log_at_trx_commit, count(*) FROM " + name().identity(),
                         row -> row.getInt(1))
                 .get(0);
         if (setting == 0 || setting == 2) {
@@ -177,15 +197,22 @@ final class OutboxTable {
     boolean isEmpty() throws SQLException {
         return statements
                 .query(
-                        "SELECT id FROM ftq_outbox WHERE " + dialect().onPrimary() + " ORDER BY id LIMIT 1",
+                        "SELECT id FROM " + rows() + " WHERE " + dialect().onPrimary() + " ORDER BY id LIMIT 1",
                         row -> row.getLong(1))
                 .isEmpty();
+    }
+
+    /** Returns 0 without rows. */
+    long lastId() throws SQLException {
+        return statements
+                .query("SELECT max(id) FROM " + rows() + " WHERE " + dialect().onPrimary(), row -> row.getLong(1))
+                .get(0);
     }
 
     OutboxRelay.Backlog backlog() throws SQLException {
         return statements
                 .query(
-                        "SELECT count(*), " + dialect().ageMicros() + " FROM ftq_outbox WHERE "
+                        "SELECT count(*), " + dialect().ageMicros("min(created_at)") + " FROM " + rows() + " WHERE "
                                 + dialect().onPrimary(),
                         row -> new OutboxRelay.Backlog(row.getLong(1), Duration.of(row.getLong(2), ChronoUnit.MICROS)))
                 .get(0);
@@ -196,16 +223,9 @@ final class OutboxTable {
      * of the database cannot undo their commits.
      */
     List<Row> oldestExcept(Set<String> queues, List<String> marks, List<RowKey> keys) throws SQLException {
-        Object[] names = Stream.concat(queues.stream(), marks.stream()).toArray();
-        String where = (queues.isEmpty()
-                        ? ""
-                        : "(queue NOT IN " + parameters(queues.size()) + " OR (queue = '' AND batch <> '')) AND ")
-                + (marks.isEmpty() ? "" : "(refusal IS NULL OR refusal NOT IN " + parameters(marks.size()) + ") AND ")
-                + (keys.isEmpty() ? "" : "NOT (" + among(keys) + ") AND ")
-                + NOT_WAITING_FOR_ITS_BATCH;
         List<Row> round = new ArrayList<>();
         long bytes = 0;
-        for (Listed listed : list(where, INLINE_BYTES, true, names)) {
+        for (Listed listed : list(except(queues, marks, keys), INLINE_BYTES, true, both(queues, marks))) {
             for (Row row : listed.row().isPresent() ? List.of(listed.row().get()) : find(listed.key())) {
                 bytes += row.push().length;
                 if (bytes > ROUND_BYTES && !round.isEmpty()) {
@@ -215,6 +235,32 @@ final class OutboxTable {
             }
         }
         return round;
+    }
+
+    /** Returns the first row of {@link #oldestExcept}, without making anything durable. */
+    Optional<RowKey> firstExcept(Set<String> queues, List<String> marks, List<RowKey> keys) throws SQLException {
+        return statements
+                .query(
+                        "SELECT id, token FROM " + rows() + " o WHERE " + except(queues, marks, keys) + " AND "
+                                + dialect().onPrimary() + " ORDER BY id LIMIT 1",
+                        row -> new RowKey(row.getLong(1), row.getLong(2)),
+                        both(queues, marks))
+                .stream()
+                .findFirst();
+    }
+
+    /** Its parameters are {@link #both}. */
+    private String except(Set<String> queues, List<String> marks, List<RowKey> keys) throws SQLException {
+        return (queues.isEmpty()
+                        ? ""
+                        : "(queue NOT IN " + parameters(queues.size()) + " OR (queue = '' AND batch <> '')) AND ")
+                + (marks.isEmpty() ? "" : "(refusal IS NULL OR refusal NOT IN " + parameters(marks.size()) + ") AND ")
+                + (keys.isEmpty() ? "" : "NOT (" + among(keys) + ") AND ")
+                + NOT_WAITING_FOR_ITS_BATCH.formatted(rows());
+    }
+
+    private static Object[] both(Set<String> queues, List<String> marks) {
+        return Stream.concat(queues.stream(), marks.stream()).toArray();
     }
 
     /** Returns whether further rows may have been left out of this round. */
@@ -234,7 +280,7 @@ final class OutboxTable {
     List<Held> heldAfter(String batch, int limit) throws SQLException {
         return statements.query(
                 "SELECT id, token, " + dialect().selected("batch")
-                        + " AS name, refusal FROM ftq_outbox WHERE held = TRUE AND batch > ? AND "
+                        + " AS name, refusal FROM " + rows() + " WHERE held = TRUE AND batch > ? AND "
                         + dialect().onPrimary() + " ORDER BY held, batch, id LIMIT "
                         + limit,
                 row -> new Held(
@@ -247,8 +293,8 @@ final class OutboxTable {
     boolean hasRowsOf(Label batch) throws SQLException {
         return statements
                 .query(
-                        "SELECT COALESCE((SELECT min(id) FROM ftq_outbox WHERE held = TRUE AND batch = ?),"
-                                + " (SELECT min(id) FROM ftq_outbox WHERE held = FALSE AND batch = ?))"
+                        "SELECT COALESCE((SELECT min(id) FROM " + rows() + " WHERE held = TRUE AND batch = ?),"
+                                + " (SELECT min(id) FROM " + rows() + " WHERE held = FALSE AND batch = ?))"
                                 + dialect().fromNoTable() + " WHERE "
                                 + dialect().onPrimary(),
                         row -> row.getObject(1) != null,
@@ -262,7 +308,7 @@ final class OutboxTable {
         boolean withReadable = readable;
         String sql = "SELECT id, token, held, " + dialect().selected("queue") + " AS queue, "
                 + dialect().selected("batch") + " AS batch, " + commandColumns(withReadable, columnBytes)
-                + " FROM ftq_outbox o WHERE " + where + " AND " + dialect().onPrimary() + " ORDER BY id LIMIT "
+                + " FROM " + rows() + " o WHERE " + where + " AND " + dialect().onPrimary() + " ORDER BY id LIMIT "
                 + ROUND_ROWS;
         Statements.Reader<Optional<Listed>> reader = row -> row.getObject("longest") == null
                 ? Optional.empty()
@@ -289,14 +335,14 @@ final class OutboxTable {
         Dialect dialect = dialect();
         String bounded = Stream.concat(
                         Stream.of("push"), withReadable ? ReadableRow.LARGE_COLUMNS.stream() : Stream.empty())
-                .map(name -> "CASE WHEN OCTET_LENGTH(" + name + ") <= " + columnBytes + " THEN "
+                .map(name -> "CASE WHEN " + dialect.bytesOf(name) + " <= " + columnBytes + " THEN "
                         + dialect.selected(name) + " END AS " + name)
                 .collect(Collectors.joining(", "));
         String longest = ReadableRow.LARGE_COLUMNS.stream()
-                .map(name -> "COALESCE(OCTET_LENGTH(" + name + "), 0)")
-                .collect(Collectors.joining(", ", "COALESCE(OCTET_LENGTH(push), GREATEST(", "))"));
+                .map(name -> "COALESCE(" + dialect.bytesOf(name) + ", 0)")
+                .collect(Collectors.joining(", ", "COALESCE(" + dialect.bytesOf("push") + ", " + dialect.greatest() + "(", "))"));
         return bounded + ", "
-                + (withReadable ? ReadableRow.smallColumns(dialect) + ", " + longest : "OCTET_LENGTH(push)")
+                + (withReadable ? ReadableRow.smallColumns(dialect) + ", " + longest : dialect.bytesOf("push"))
                 + " AS longest";
     }
 
@@ -335,17 +381,20 @@ final class OutboxTable {
 
     /** Deletes those of the rows that still exist. The deletion is durable when this returns. */
     void delete(List<RowKey> keys) throws SQLException {
-        if (keys.isEmpty()) {
+        // SQLite has no standby that could bring them back, and even a DELETE without rows takes its write lock.
+        if (keys.isEmpty() || (dialect() == Dialect.SQLITE && keys.equals(durablyDeleted))) {
             return;
         }
-        // On MySQL a scan, which the optimizer prefers for most of a table, would wait for each open transaction.
-        String sql = dialect() == Dialect.MYSQL
-                ? "DELETE o FROM ftq_outbox o FORCE INDEX (PRIMARY) WHERE " + among(keys)
-                : "DELETE FROM ftq_outbox WHERE id = ANY (?) AND token = ANY (?) AND "
-                        + dialect().durably();
+        String sql = switch (dialect()) {
+            // A scan, which the optimizer prefers for most of a table, would wait for each open transaction.
+            case MYSQL -> "DELETE " + rows() + " FROM " + rows() + " FORCE INDEX (PRIMARY) WHERE " + among(keys);
+            case SQLITE -> "DELETE FROM " + rows() + " WHERE " + among(keys);
+            case POSTGRESQL, H2 ->
+                "DELETE FROM " + rows() + " WHERE id = ANY (?) AND token = ANY (?) AND " + dialect().durably();
+        };
         Long[] ids = keys.stream().map(RowKey::id).toArray(Long[]::new);
         Long[] tokens = keys.stream().map(RowKey::token).toArray(Long[]::new);
-        Object[] parameters = dialect() == Dialect.MYSQL ? new Object[0] : new Object[] {ids, tokens};
+        Object[] parameters = dialect() == Dialect.POSTGRESQL || dialect() == Dialect.H2 ? new Object[] {ids, tokens} : new Object[0];
         if (keys.equals(durablyDeleted)) {
             statements.update(sql, parameters);
         } else {
@@ -370,14 +419,14 @@ final class OutboxTable {
     /** Writes into {@code refusal} what these rows wait for. */
     void mark(List<RowKey> keys, String mark) throws SQLException {
         statements.update(
-                "UPDATE ftq_outbox" + (dialect() == Dialect.MYSQL ? " FORCE INDEX (PRIMARY)" : "")
+                "UPDATE " + rows() + (dialect() == Dialect.MYSQL ? " FORCE INDEX (PRIMARY)" : "")
                         + " SET refusal = ? WHERE " + among(keys),
                 mark);
     }
 
     void noteRefusal(RowKey key, String refusal) throws SQLException {
         statements.update(
-                "UPDATE ftq_outbox SET refusal = ? WHERE id = ? AND token = ?",
+                "UPDATE " + rows() + " SET refusal = ? WHERE id = ? AND token = ?",
                 storable(refusal),
                 key.id(),
                 key.token());
@@ -385,7 +434,7 @@ final class OutboxTable {
 
     void hold(RowKey key, String refusal) throws SQLException {
         statements.update(
-                "UPDATE ftq_outbox SET held = TRUE, refusal = ? WHERE id = ? AND token = ?",
+                "UPDATE " + rows() + " SET held = TRUE, refusal = ? WHERE id = ? AND token = ?",
                 storable(refusal),
                 key.id(),
                 key.token());

@@ -23,9 +23,11 @@ final class Schema {
 
     /** Returns the statements that create the tables, or complete them. They can run more than once. */
     static String script(Dialect dialect) {
-        return dialect == Dialect.MYSQL
-                ? resource("schema-mysql.sql")
-                : resource("schema.sql") + "\n" + columns(dialect);
+        return switch (dialect) {
+            case MYSQL -> resource("schema-mysql.sql");
+            case SQLITE -> resource("schema-sqlite.sql");
+            case POSTGRESQL, H2 -> resource("schema.sql") + "\n" + columns(dialect);
+        };
     }
 
     private static String columns(Dialect dialect) {
@@ -62,6 +64,7 @@ final class Schema {
 
     void addColumns() throws SQLException {
         if (statements.dialect() == Dialect.MYSQL
+                || statements.dialect() == Dialect.SQLITE
                 || answers(
                         "SELECT " + ReadableRow.smallColumns(statements.dialect()) + " FROM ftq_outbox WHERE 1 = 0")) {
             return;

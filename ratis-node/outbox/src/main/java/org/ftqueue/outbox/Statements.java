@@ -9,6 +9,7 @@ import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ final class Statements {
     /** The states of PostgreSQL, of MySQL, and of H2 with and without other tables. */
     static final Set<String> NO_SUCH_TABLE = Set.of("42P01", "42S02", "42S04");
 
+    static final String NO_TABLES =
+            "the database lacks ftq_outbox or ftq_outbox_identity; create them with 'ftq outbox create-tables', or with the SQL of 'ftq outbox schema'";
+
     /** Tells one run of a PostgreSQL server from any other. */
     private static final String SERVER = "CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) AS TEXT)";
 
@@ -32,6 +36,10 @@ final class Statements {
 
     private final DataSource database;
     private volatile @Nullable Dialect dialect;
+    private volatile @Nullable Found found;
+
+    /** The tables, and the JDBC URL of the connection that has found them. */
+    record Found(OutboxName name, String url) {}
 
     /** Reads the current row of a result. */
     @FunctionalInterface
@@ -58,6 +66,42 @@ final class Statements {
             dialect = known;
         }
         return known;
+    }
+
+    /** Returns the tables if a call has found them. Does not block. */
+    Optional<Found> found() {
+        return Optional.ofNullable(found);
+    }
+
+    /** Looks for the tables, unless they were found before. The first name stays, whatever search path a later connection has. */
+    Optional<Found> find() throws SQLException {
+        if (found == null) {
+            autoCommitted(database, connection -> {
+                        String url = urlOf(connection);
+                        return OutboxName.find(connection).map(name -> new Found(name, url));
+                    })
+                    .ifPresent(this::keepFirst);
+        }
+        return found();
+    }
+
+    private synchronized void keepFirst(Found tables) {
+        if (found == null) {
+            found = tables;
+            dialect = tables.name().dialect();
+        }
+    }
+
+    static String urlOf(Connection connection) throws SQLException {
+        return Dialect.of(connection) == Dialect.MYSQL
+                ? TablePlace.cachedUrlOf(connection)
+                : String.valueOf(connection.getMetaData().getURL());
+    }
+
+    /** Throws if the tables are missing. */
+    OutboxName name() throws SQLException {
+        return find().orElseThrow(() -> new SQLSyntaxErrorException(NO_TABLES, "42S02"))
+                .name();
     }
 
     void update(String sql, Object... parameters) throws SQLException {
@@ -109,10 +153,10 @@ final class Statements {
      */
     private void flushLog(Connection connection, Answer<?> seen) throws SQLException {
         if (dialect() == Dialect.MYSQL) {
-            run(connection, TIMEOUT_SECONDS, "UPDATE ftq_outbox_identity SET flushes = flushes + 1", row -> true);
+            run(connection, TIMEOUT_SECONDS, "UPDATE " + name().identity() + " SET flushes = flushes + 1", row -> true);
         } else if (seen.replicatedServer() != null) {
             // A connection to a pooler outlasts a failover.
-            String sql = "UPDATE ftq_outbox_identity SET place = place WHERE " + SERVER + " = ? AND "
+            String sql = "UPDATE " + name().identity() + " SET place = place WHERE " + SERVER + " = ? AND "
                     + dialect().durably();
             if (run(connection, TIMEOUT_SECONDS, watched(sql), row -> true, seen.replicatedServer())
                             .changed()
@@ -152,9 +196,9 @@ final class Statements {
             }
             boolean hasRows = dialect() == Dialect.POSTGRESQL ? executeOnPostgres(statement) : statement.execute();
             int changed = statement.getUpdateCount();
-            List<T> found = hasRows ? rows(statement, reader) : List.of();
+            List<T> rows = hasRows ? rows(statement, reader) : List.of();
             List<String> server = statement.getMoreResults() ? rows(statement, row -> row.getString(1)) : List.of();
-            return new Answer<>(found, changed, server.isEmpty() ? null : server.get(0));
+            return new Answer<>(rows, changed, server.isEmpty() ? null : server.get(0));
         } catch (SQLException e) {
             forgetIsolation(connection, e);
             throw e;
@@ -170,13 +214,13 @@ final class Statements {
     }
 
     static <T> List<T> rows(Statement statement, Reader<T> reader) throws SQLException {
-        List<T> found = new ArrayList<>();
+        List<T> all = new ArrayList<>();
         try (ResultSet rows = statement.getResultSet()) {
             while (rows.next()) {
-                found.add(reader.read(rows));
+                all.add(reader.read(rows));
             }
         }
-        return found;
+        return all;
     }
 
     /** A statement that fails before its transaction begins would leave the level to the pool's next user. */
@@ -227,12 +271,11 @@ final class Statements {
                             + ", whose rows may have been pushed already; give the relay connections to the primary",
                     failure);
         }
+        if (dialect == Dialect.SQLITE && String.valueOf(failure.getMessage()).contains("no such table")) {
+            return new SQLSyntaxErrorException(NO_TABLES, "42S02", failure);
+        }
         if (NO_SUCH_TABLE.contains(String.valueOf(failure.getSQLState()))) {
-            return new SQLSyntaxErrorException(
-                    "the database lacks ftq_outbox or ftq_outbox_identity; create them with 'ftq outbox create-tables'",
-                    failure.getSQLState(),
-                    failure.getErrorCode(),
-                    failure);
+            return new SQLSyntaxErrorException(NO_TABLES, failure.getSQLState(), failure.getErrorCode(), failure);
         }
         return failure;
     }

@@ -16,6 +16,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.OutboxTable.Row;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One relay's run from reading the checkpoint until the table is empty. It is not used again after an exception. For one thread.
@@ -55,13 +56,36 @@ final class Transfer {
     /** Whether the last round had space left. */
     private boolean caughtUp = true;
 
+    /** Whether this relay wrote {@link #checkpoint}. */
+    private boolean written;
+
+    /** Whether it may replace the checkpoint without moving a row. A standby would take the active role away by that. */
+    private boolean mayProbe;
+
+    /** How {@link #run} has ended. */
+    enum End {
+        /** It has found rows, so there may be more. */
+        MORE,
+        DONE,
+        /** Another relay got in between, and this transfer is not used again. */
+        OVERTAKEN
+    }
+
+    /** {@link #round}, {@link #refreshAndRound} or {@link #retry}. */
+    @FunctionalInterface
+    interface Work {
+        boolean on(Transfer transfer) throws SQLException, InterruptedException;
+    }
+
+    /** @param own the checkpoint that this relay wrote last; null for none */
     Transfer(
             OutboxTable table,
             FtqClient client,
             RefusedRows refused,
             WaitingGroups groups,
             HeldBatches held,
-            LongAdder moved)
+            LongAdder moved,
+            @Nullable Checkpoint own)
             throws SQLException, InterruptedException {
         this.table = table;
         this.client = client;
@@ -71,7 +95,27 @@ final class Transfer {
         this.moved = moved;
         this.label = ownCheckpointQueue(table, client);
         this.checkpoint = Checkpoint.read(client, label);
+        this.written = checkpoint.equals(own);
+        this.mayProbe = written;
         table.delete(checkpoint.rows());
+    }
+
+    Label label() {
+        return label;
+    }
+
+    /** Returns the checkpoint if this relay wrote it, and else null. */
+    @Nullable
+    Checkpoint own() {
+        return written ? checkpoint : null;
+    }
+
+    boolean isCaughtUp() {
+        return caughtUp;
+    }
+
+    void actAsActive() {
+        mayProbe = true;
     }
 
     /** Two tables with one checkpoint would overwrite each other's lists. The table may also have been renamed, with rows still listed. */
@@ -90,33 +134,43 @@ final class Transfer {
         return table.identity().checkpointQueue();
     }
 
-    /**
-     * Moves all rows that the cluster accepts, and returns false if another relay got in between.
-     *
-     * @param refresh whether the checkpoint is replaced even without rows
-     * @param progress called after each round
-     */
-    boolean run(boolean refresh, Runnable progress) throws SQLException, InterruptedException {
+    End run(Work work) throws SQLException, InterruptedException {
         try {
-            if (refresh) {
-                push(List.of());
-            }
-            while (moveRound()) {
-                progress.run();
-            }
-            return true;
+            return work.on(this) ? End.MORE : End.DONE;
         } catch (RejectedException e) {
             if (e.reason() != Reason.LEASE_LOST) {
                 throw e;
             }
+            written = false;
             if (Checkpoint.read(client, label).equals(checkpoint)) {
                 checkpoint.renew(client);
             }
-            return false;
+            return End.OVERTAKEN;
         }
     }
 
-    private boolean moveRound() throws SQLException, InterruptedException {
+    /** Replaces the checkpoint even without rows, and then does a {@link #round}. */
+    boolean refreshAndRound() throws SQLException, InterruptedException {
+        push(List.of());
+        return round();
+    }
+
+    /** Does a {@link #retry}, and moves the oldest rows. Returns whether it has found any. */
+    boolean round() throws SQLException, InterruptedException {
+        boolean released = retry();
+        heldInRound.clear();
+        List<Row> rows = table.oldestExcept(
+                refused.names(), groups.marks(), groups.refused().rows());
+        move(groups.setAside(rows));
+        caughtUp = !OutboxTable.fillRound(rows);
+        if (!released && !heldInRound.isEmpty()) {
+            held.readReasons();
+        }
+        return released || !rows.isEmpty();
+    }
+
+    /** Tries the refused rows whose pause has ended. Returns whether a held batch goes on. */
+    boolean retry() throws SQLException, InterruptedException {
         for (Map.Entry<String, RowKey> due : refused.due().entrySet()) {
             if (move(table.find(due.getValue()).stream()
                     .filter(row -> !row.held() && row.queue().equals(due.getKey()))
@@ -133,17 +187,10 @@ final class Transfer {
         for (OutboxTable.Held due : held.due()) {
             released |= move(table.find(due.key()));
         }
-        heldInRound.clear();
-        List<Row> rows = table.oldestExcept(
-                refused.names(), groups.marks(), groups.refused().rows());
-        move(groups.setAside(rows));
-        caughtUp = !OutboxTable.fillRound(rows);
         if (released) {
             held.endPause();
-        } else if (!heldInRound.isEmpty()) {
-            held.readReasons();
         }
-        return released || !rows.isEmpty();
+        return released;
     }
 
     private void retryGroups() throws SQLException, InterruptedException {
@@ -172,7 +219,8 @@ final class Transfer {
                 throw e;
             }
             if (rows.size() == 1) {
-                if (!rows.get(0).held()
+                if (mayProbe
+                        && !rows.get(0).held()
                         && !refused.names().contains(rows.get(0).queue())
                         && groups.awaitedBy(rows.get(0)).isEmpty()) {
                     // If the checkpoint alone is refused too, the row is not the cause.
@@ -198,6 +246,8 @@ final class Transfer {
                 client,
                 rows.stream().map(Row::key).toList(),
                 rows.stream().map(Transfer::decode).toList());
+        written = true;
+        mayProbe = true;
         moved.add(rows.size());
         table.delete(checkpoint.rows());
     }

@@ -489,13 +489,13 @@ public abstract class OutboxCases {
     protected void theFirstFormatOfABatchIsRead() throws Exception {
         try (Connection connection = database().getConnection()) {
             OutboxTable.insert(
-                    connection,
+                    connection, Outbox.TABLE,
                     1,
                     "",
                     "b",
                     false,
                     HexFormat.of().parseHex("220162046a6f62730000000161000000009a7ec80000"));
-            OutboxTable.insert(connection, 2, "", "b", true, HexFormat.of().parseHex("230162"));
+            OutboxTable.insert(connection, Outbox.TABLE, 2, "", "b", true, HexFormat.of().parseHex("230162"));
         }
         relay().flush();
         assertThat(ftq.texts("jobs")).containsExactly("a");

@@ -50,9 +50,9 @@ public abstract class ReleasedCases {
             String place = Dialect.of(connection) == Dialect.H2 ? "" : "postgres.public";
             sql("INSERT INTO ftq_outbox_identity VALUES (1, 'ftq.outbox.1', '" + place + "')");
             OutboxTable.insert(
-                    connection, 7, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000161"));
+                    connection, Outbox.TABLE, 7, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000161"));
             OutboxTable.insert(
-                    connection, 8, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000162"));
+                    connection, Outbox.TABLE, 8, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000162"));
         }
         ftq.push("ftq.outbox.1", "\2");
         assertThatThrownBy(this::flush).hasMessageContaining("not a checkpoint of this version");

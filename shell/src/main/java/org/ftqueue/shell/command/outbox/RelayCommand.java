@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ProbeServer;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Option;
         name = "relay",
         description = {
             "Move each committed row of ftq_outbox to the cluster, once.",
-            "Any number of relays may serve one database. A relay outlasts outages of database and cluster.",
+            "It may run beside other relays and workers, and outlasts outages of database and cluster.",
             "Prints the database when it starts, and logs to standard error. SIGTERM or Ctrl-C stops it."
         },
         footer = {
@@ -45,8 +44,8 @@ final class RelayCommand extends ShellCommand {
     @Option(
             names = "--poll",
             paramLabel = "TIME",
-            description = "Time between two polls of an empty table, at most 1s (default: 100ms).")
-    private Duration poll = Duration.ofMillis(100);
+            description = "Time between two polls while this relay is active, at most 1s (default: 50ms).")
+    private Duration poll = Duration.ofMillis(50);
 
     @Option(
             names = "--http",
@@ -93,10 +92,8 @@ final class RelayCommand extends ShellCommand {
                             // Only now does a signal stop it gracefully.
                             shell.print(Result.one(Field.everywhere("database", url.toString())));
                             shell.environment().out().flush();
-                            relay.start();
-                            while (!stopped.await(poll.toNanos(), TimeUnit.NANOSECONDS)) {
-                                relay.wake();
-                            }
+                            relay.start(poll);
+                            stopped.await();
                             return 0;
                         });
             }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 final class SchemaCommand extends ShellCommand {
     @Parameters(
             paramLabel = "DATABASE",
-            description = "Kind of database: postgresql, mysql, mariadb, h2, or sqlite (only ftq_once).")
+            description = "Kind of database: postgresql, mysql, mariadb, sqlite or h2.")
     private String database = "";
 
     @Override
