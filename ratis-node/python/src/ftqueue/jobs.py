@@ -44,12 +44,19 @@ class Job(Generic[R]):
     """A job whose task returns an R. Thread-safe. Another process gets it from the id, with `Task.job`."""
 
     def __init__(self, jobs: _Jobs, queue: str, id: str, stored: bool = True) -> None:
-        self._jobs, self.queue, self.id = jobs, queue, id
+        self._jobs, self.queue, self._id = jobs, queue, id
         #: False if a job with the same unique key was waiting. This is the handle of that job then.
         self.stored = stored
 
+    @property
+    def id(self) -> str:
+        """Raises RuntimeError for a job that was enqueued inside `once`. So do all calls that need the id."""
+        if not self._id:
+            raise RuntimeError("a job that is enqueued inside once has no id, since a relay pushes it; enqueue it after once")
+        return self._id
+
     def __repr__(self) -> str:
-        return f"<job {self.id} of queue {self.queue!r}>"
+        return f"<job {self._id or 'without id'} of queue {self.queue!r}>"
 
     def status(self, *, wait: Duration = 0) -> QueuedItem:
         """Returns the job's item like `Client.status`: as soon as it is done, dead or cancelled, or else after `wait`."""

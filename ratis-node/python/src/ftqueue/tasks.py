@@ -16,14 +16,13 @@ from typing import Any, Generic, ParamSpec, Protocol, TypeVar, overload
 from . import commands
 from ._tasks._hooks import Hook, Hooks
 from ._tasks._periodic import Periodic
-from ._tasks._task_queues import TaskQueues
+from ._tasks._task_queues import TaskQueues, item_in_once
 from ._tasks._task_worker import Definition, TaskWorker
 from ._wire import _push_hooks, _task_bodies
 from ._wire._task_bodies import Call, UnknownTaskError
-from ._worker import _event_loop
+from ._worker import _event_loop, _remembered
 from ._worker._limits import Limits
-from ._worker._presence import warn_once
-from ._worker._run import inside_once, run_of
+from ._worker._run import run_of
 from ._worker._work_item import WorkItem, handled, with_inherited_group
 from .client import AsyncTransaction, Client, Transaction
 from .commands import Duration
@@ -39,7 +38,9 @@ H = TypeVar("H", bound=Hook)
 class _Store(_Jobs, Protocol):
     """Where jobs go: the cluster, or the memory of a test."""
 
-    def push(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed: ...
+    def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None = None) -> Pushed: ...
+
+    def prepare_row(self, item: WorkItem, queue: str) -> None: ...
 
     def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None, always: bool = False) -> None: ...
 
@@ -221,6 +222,7 @@ class Task(Generic[P, R]):
         self.function, self.queue, self.name = function, queue, name or _default_name(function)
         self._tasks, self._signature = tasks, _task_bodies.signature_of(function)
         self._options: dict[str, Any] = {}
+        self._remember = True
 
     def __repr__(self) -> str:
         return f"<task {self.name} of queue {self.queue!r}>"
@@ -240,14 +242,20 @@ class Task(Generic[P, R]):
         group: str | None = None,
         batch: str | None = None,
         attributes: Mapping[str, str] | None = None,
+        remember: bool | None = None,
     ) -> Task[P, R]:
-        """Returns a copy that enqueues with these options of `Client.push`. A `unique` key holds for this task only."""
+        """Returns a copy that enqueues with these options of `Client.push`. A `unique` key holds for this task only.
+
+        With `remember=False`, each run of a job enqueues it again.
+        """
         key = None if unique is None else _task_bodies.unique_key(self.name, unique)
         given = {"delay": delay, "at": at, "ttl": ttl, "unique": key, "replace": replace, "group": group, "batch": batch}
         changed = copy.copy(self)
         changed._options = self._options | {name: value for name, value in given.items() if value is not None}
         if attributes is not None:
             changed._options["attributes"] = dict(attributes)
+        if remember is not None:
+            changed._remember = remember
         return changed
 
     def body(self, /, *args: P.args, **kwargs: P.kwargs) -> bytes:
@@ -257,23 +265,27 @@ class Task(Generic[P, R]):
         return call.encode()
 
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
-        """Returns when the job is stored, and creates its queue if that is missing. Raises like `body` and `Client.push`."""
-        if inside_once.get():
-            warn_once(
-                f"task {self.name} is enqueued inside once, but not with its commit, so it stays after a rollback and a retry"
-                " repeats it; call enqueue_with(current_item(), ...)"
-            )
-        store, body = self._tasks._store, self.body(*args, **kwargs)
-        with _push_hooks.pushing(False, self.queue, body, **with_inherited_group(self._options)) as options:
-            pushed = store.push(self.queue, body, options)
+        """Returns when the job is stored, and creates its queue if that is missing. Raises like `body` and `Client.push`.
+
+        A running job remembers the call, so its retry stores nothing and gets the first id. Inside `once`, the job commits with
+        that transaction, and has no id.
+        """
+        store, body, options = self._tasks._store, self.body(*args, **kwargs), with_inherited_group(self._options)
+        if item := item_in_once():
+            store.prepare_row(item, self.queue)
+            item.push(self.queue, body, **options)
+            return Job(store, self.queue, "")
+        call = _remembered.call_of(self.queue, body, options) if self._remember and handled.get() else None
+        with _push_hooks.pushing(False, self.queue, body, **options) as options:
+            pushed = store.push(self.queue, body, options, call)
         return Job(store, self.queue, pushed.ids[0], pushed.stored)
 
     async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
-        """As `enqueue`, on a thread of the event loop's default executor."""
-        return await asyncio.to_thread(self.enqueue, *args, **kwargs)
+        """As `enqueue`, on a thread of the event loop's default executor. Inside `once`, it stays with that connection."""
+        return self.enqueue(*args, **kwargs) if item_in_once() else await asyncio.to_thread(self.enqueue, *args, **kwargs)
 
     def enqueue_with(self, commit: WorkItem | Transaction | AsyncTransaction, /, *args: P.args, **kwargs: P.kwargs) -> None:
-        """Enqueues together with the acknowledgement of an item, or with a transaction. The queue must exist."""
+        """Enqueues only if the run of this item succeeds, as `item.push` does, or with a transaction. The queue must exist."""
         commit.push(self.queue, self.body(*args, **kwargs), **with_inherited_group(self._options))
 
     @contextmanager
@@ -292,10 +304,13 @@ class Task(Generic[P, R]):
     def _batch(self, batch: str, body: bytes, *, always: bool) -> Iterator[str]:
         if self._options.keys() - {"group"}:
             raise ValueError("the follow-up of a batch has no options but its group; leave the others out of using")
-        store = self._tasks._store
-        store.open_batch(batch, self.queue, body, with_inherited_group(self._options).get("group"), always)
+        store, item = self._tasks._store, item_in_once()
+        if item:
+            store.prepare_row(item, self.queue)
+        group = with_inherited_group(self._options).get("group")
+        (item or store).open_batch(batch, self.queue, body, group=group, always=always)
         yield batch
-        store.close_batch(batch)
+        (item or store).close_batch(batch)
 
     def job(self, id: str) -> Job[R]:
         """Returns the handle of an earlier job of this task."""

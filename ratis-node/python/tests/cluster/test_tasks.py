@@ -1,5 +1,6 @@
 """Tasks on real nodes, with the worker's command."""
 
+import json
 import os
 import re
 import subprocess
@@ -7,6 +8,7 @@ import sys
 import tempfile
 import threading
 import uuid
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from unittest import mock
@@ -106,6 +108,28 @@ class TasksTest(WithNodes):
                 member.enqueue_with(transaction, 2)
         self.start(parallel=2)
         self.assertEqual(eventually(lambda: counts), ["3"])
+
+    def test_a_retry_enqueues_only_the_calls_that_differ_or_are_not_remembered(self):
+        mail, ids = self.define("mail", lambda *words: None, queue=f"{self.label}-mail"), []
+        report = self.define("report", lambda: None, queue=f"{self.label}-reports")
+
+        async def parent():
+            run = current_item().deliveries
+            jobs = [mail.enqueue("equal"), await mail.enqueue_async("equal"), mail.using(delay=600 + run).enqueue("later")]
+            with report.after_batch(self.label) as batch:
+                jobs.append(mail.using(batch=batch).enqueue("member"))
+            ids.append([each.id for each in jobs])
+            mail.enqueue("differs", run)
+            mail.using(remember=False).enqueue("again")
+            mail.using(unique="k").enqueue("unique")
+            mail.enqueue_with(current_item(), "with the acknowledgement")
+            return 1 // (run == 3)
+
+        self.define("parent", parent).enqueue()
+        self.tasks.work(self.label, count=3, backoff=QUICKLY)
+        once = dict.fromkeys(("later", "member", "unique", "with the acknowledgement"), 1)
+        counts = Counter(json.loads(each.body)["args"][0] for each in self.client.items(mail.queue))
+        self.assertEqual((counts, ids), ({"equal": 2, "differs": 3, "again": 3, **once}, ids[:1] * 3))
 
     def test_the_example_of_the_manual_runs_on_threads_and_in_processes(self):
         page = (REPOSITORY / "ratis-node/docs/clients/tasks.md").read_text(encoding="utf-8").replace('"mail"', f'"{self.label}"')

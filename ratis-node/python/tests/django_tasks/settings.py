@@ -1,4 +1,4 @@
-"""A site with a backend that pushes, and one for the outbox of each database. The tests and their child processes share it."""
+"""A site with three databases, and a backend for each value of OUTBOX. The tests and their child processes share it."""
 
 import os
 from urllib.parse import urlsplit
@@ -14,9 +14,14 @@ def backend(*queues, **options):
     return {"BACKEND": "ftqueue.django.Backend", "QUEUES": queues, "OPTIONS": options}
 
 
-DATABASES = {"default": database("postgresql", "POSTGRES_URL", "postgres"), "mysql": database("mysql", "MYSQL_URL", "root")}
+DATABASES = {
+    "default": database("postgresql", "POSTGRES_URL", "postgres"),
+    "mysql": database("mysql", "MYSQL_URL", "root"),
+    "sqlite": {"ENGINE": "django.db.backends.sqlite3", "NAME": os.path.abspath("site.sqlite3")},
+}
 TASKS = {
-    "default": backend("default", "urgent", KEEP_DONE=600),
+    "default": backend("default", "urgent", KEEP_DONE=600, OUTBOX=False),
+    "plain": backend("default"),
     "postgresql": backend("default", OUTBOX=True),
     "mysql": backend("default", OUTBOX="mysql"),
     "immediate": {"BACKEND": "django.tasks.backends.immediate.ImmediateBackend"},

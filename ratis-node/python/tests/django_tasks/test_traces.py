@@ -131,7 +131,7 @@ class TracesTest(test_backend.WithQueues):
         self.assertEqual([each.attributes.get("error.type") for each in self.attempts()], ["JSONDecodeError", None])
 
     def test_trace_and_attributes_pass_through_the_outbox(self):
-        with self.request(), transaction.atomic():
+        with self.request():
             for backend in ("postgresql", "mysql"):
                 using(add.using(backend=backend), attributes={"user": "ü\0"}).enqueue(1)
         with connections["mysql"].cursor() as cursor:

@@ -23,12 +23,11 @@ from django.tasks import task
 
 import ftqueue
 from ftqueue import testing
-from ftqueue._tasks._task_worker import TaskWorker
 from ftqueue._worker import _presence
 from ftqueue._worker._once.sweeper import Sweeper
 from ftqueue._worker._run import run_of
 from ftqueue._worker._work_options import Application
-from ftqueue.django import _once, _relay_watch, current_item, once
+from ftqueue.django import _once, current_item, once
 from tests import LIMIT, REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
@@ -342,21 +341,6 @@ class PostgresTest(InDjango, PostgresCases, PushTable, TestCase):
         with mock.patch.object(ftqueue.Client, "work") as work:
             call_command("ftqueue_worker", "--queue", "default", verbosity=0)
         self.idle_until_it_is_sent(_application=work.call_args.kwargs["_application"])
-
-    def test_a_worker_warns_once_of_a_row_that_no_relay_moves(self):
-        for backend, alias in (("postgresql", "default"), ("mysql", "mysql")):
-            call_command("migrate", database=alias, verbosity=0)
-            self.addCleanup(sql, "DELETE FROM ftq_outbox", alias)
-            with mock.patch.object(TaskWorker, "work", autospec=True) as work:
-                call_command("ftqueue_worker", "--backend", backend, verbosity=0)
-            each_minute, warnings = work.call_args.args[0].each_minute, []
-            with mock.patch.object(_relay_watch, "log") as log:
-                for minute in range(5):
-                    if minute == 2:
-                        credit.using(backend=backend).enqueue("")
-                    each_minute()
-                    warnings.append(log.warning.call_count)
-            self.assertEqual(warnings, [0, 0, 0, 1, 1], backend)
 
     def test_an_atomic_block_around_it_is_refused(self):
         with self.assertRaisesRegex(ftqueue.WorkerFaultError, "transaction of its own"):

@@ -42,18 +42,22 @@ class OnceTest(unittest.TestCase):
             testing.call(lambda item: [item.once(self.db, "a", self.book, key=17) for _ in range(5)], "")
         self.assertIn("has skipped 4 of", logged.output[0])
 
-    def test_a_plain_enqueue_inside_it_gets_a_warning(self):
+    def test_a_task_commits_with_it_and_has_no_id(self):
         tasks = ftqueue.Tasks()
-        safe, plain = (tasks.task(name=name)(lambda: None) for name in ("safe", "plain"))
+        mail = tasks.task(name="mail")(lambda text: None)
 
-        def handle(item):
-            safe.enqueue()
-            item.once(self.db, "a", lambda: safe.enqueue_with(item) or plain.enqueue().id)
+        def book(text):
+            self.assertRaisesRegex(RuntimeError, "inside once has no id", mail.enqueue(text).result)
+            return 1 // (text == "kept")
 
-        with testing.in_memory(tasks), self.assertLogs("ftqueue") as logged:
-            testing.call(handle, "")
-        (line,) = logged.output
-        self.assertIn("task plain is enqueued inside once", line)
+        @tasks.task
+        def handle():
+            self.assertRaises(ZeroDivisionError, ftqueue.current_item().once, self.db, "a", lambda: book("rolled back"))
+            ftqueue.current_item().once(self.db, "b", lambda: book("kept"))
+
+        with testing.in_memory(tasks, twice=True) as jobs:
+            handle.enqueue()
+            self.assertEqual(jobs.run(), 2)
 
     def test_a_push_through_the_client_inside_it_gets_one_warning(self):
         client = mock.Mock()

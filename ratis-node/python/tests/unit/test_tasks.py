@@ -14,6 +14,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from ftqueue import JobFailedError, PermanentFailureError, RejectedError, Tasks, current_item, testing
 from ftqueue._connection._failures import describe
@@ -170,6 +171,17 @@ class InMemoryTest(WithTasks):
     def test_unique_keys(self):
         first, second = self.echo.using(unique="k").enqueue(1), self.echo.using(unique="k", replace=True).enqueue(2)
         self.assertEqual((second.id, second.stored, second.result(wait=1)), (first.id, False, [2]))
+
+    def test_a_job_that_runs_twice_enqueues_again_only_without_remembering(self):
+        @self.tasks.task
+        def parent():
+            self.echo.enqueue("remembered")
+            self.echo.using(remember=False).using(group="acme").enqueue("again")
+
+        with testing.in_memory(self.tasks, twice=True) as jobs, mock.patch.object(self.echo, "_run") as run:
+            parent.enqueue()
+            self.assertEqual(jobs.run(), 4)
+        self.assertEqual([each.args[0].args for each in run.call_args_list[::2]], [["remembered"], ["again"], ["again"]])
 
     def test_the_follow_up_of_a_batch_runs_after_members_that_members_add(self):
         @self.tasks.task

@@ -8,6 +8,8 @@ from typing import Any, NamedTuple
 from .. import commands
 from .._connection._failures import describe
 from .._wire import _task_bodies
+from .._worker._run import current_run
+from .._worker._work_item import WorkItem
 from ..commands import Duration
 from ..errors import Reason, RejectedError
 from ..items import Failure, Pushed
@@ -62,9 +64,17 @@ class MemoryJobs:
             count += 1
         return count
 
-    def push(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed:
-        """Checks the options as the client does, and honours unique keys."""
-        commands.push(queue, body, **options)
+    def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None = None) -> Pushed:
+        """Checks the options as the client does, and honours unique keys. A running job remembers the push as this `call`."""
+        push, run = commands.push(queue, body, ids=True, **options), current_run()
+        if call and run and not run.cluster:
+            return run.calls.push(call, push, lambda _: self._store(queue, body, options))
+        return self._store(queue, body, options)
+
+    def prepare_row(self, item: WorkItem, queue: str) -> None:
+        """There are no queues to create."""
+
+    def _store(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed:
         with self._lock:
             if (batch := options.get("batch")) and batch not in self._follow_ups:
                 raise RejectedError(Reason.NO_SUCH_BATCH, f"there is no batch {batch!r}")

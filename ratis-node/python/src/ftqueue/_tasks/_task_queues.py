@@ -9,23 +9,34 @@ from concurrent import futures
 from contextlib import nullcontext, suppress
 from datetime import timedelta
 from functools import partial
-from typing import Any
+from typing import Any, TypeVar
 
 from .. import commands
 from .._connection._settings import resolve
+from .._worker import _remembered
 from .._worker._handlers import stop_signals
 from .._worker._level import LevelWait
+from .._worker._run import Run, current_run, run_of
+from .._worker._work_item import WorkItem, item_of
 from .._worker._work_options import Flag
 from ..client import Client, connect
-from ..commands import Duration
+from ..commands import Command, Duration
 from ..errors import OutcomeUnknownError, Reason, RejectedError, UnavailableError
 from ..items import Pushed
 from ..records import ItemState, QueuedItem
+
+T = TypeVar("T")
 
 _RETRY_SECONDS = 0.5
 _TICK_SECONDS = 0.1
 
 log = logging.getLogger("ftqueue")
+
+
+def item_in_once() -> WorkItem | None:
+    """Returns the item whose function of `once` runs in this thread or task. Its pushes are rows of that transaction."""
+    run = current_run()
+    return item_of(run) if run and run.in_once else None
 
 
 class TaskQueues:
@@ -37,6 +48,8 @@ class TaskQueues:
             commands._millis("keep_done", keep_done)
         self._connection, self._keep_done = connection, keep_done
         self._clients: dict[None, Client] = {}
+        #: The queues that were found or created for rows of `once`.
+        self._existing: set[str] = set()
 
     @property
     def client(self) -> Client:
@@ -47,15 +60,25 @@ class TaskQueues:
         if client := self._clients.pop(None, None):
             client.close()
 
-    def push(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed:
-        push = commands.push(queue, body, ids=True, **options)
-        try:
-            return self.client._execute(push)
-        except RejectedError as error:
-            if error.reason is not Reason.NO_SUCH_QUEUE:
-                raise
-        self.client.create(queue)
-        return self.client._execute(push)
+    def running_job(self) -> Run | None:
+        """Returns the job of this thread or task, if a worker has taken it from this cluster."""
+        run = current_run()
+        return run if run and run.cluster and _remembered.is_cluster_of(run, self.client) else None
+
+    def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None = None) -> Pushed:
+        """A running job remembers the push as this `call`."""
+        push, send = commands.push(queue, body, ids=True, **options), partial(self._send, queue)
+        return run.calls.push(call, push, send) if call and (run := self.running_job()) else send(push)
+
+    def prepare_row(self, item: WorkItem, queue: str) -> None:
+        """Is called before a push in `once`. A relay creates no queue, and serves only the cluster of its worker."""
+        if not run_of(item).cluster:
+            return
+        if not self.running_job():
+            raise RuntimeError("a task for another cluster cannot commit with once; enqueue it after once")
+        if queue not in self._existing:
+            self._create_if_missing(queue)
+            self._existing.add(queue)
 
     def status(self, queue: str, id: str, wait: Duration) -> QueuedItem:
         return self.client.status(queue, id, wait=wait)
@@ -110,6 +133,15 @@ class TaskQueues:
         if failures:
             raise failures[0]
         return True
+
+    def _send(self, queue: str, push: Command[T]) -> T:
+        try:
+            return self.client._execute(push)
+        except RejectedError as error:
+            if error.reason is not Reason.NO_SUCH_QUEUE:
+                raise
+        self.client.create(queue)
+        return self.client._execute(push)
 
     def _await_level(self, is_stopped: Callable[[], bool]) -> None:
         level = LevelWait(engine := self.client._engine())

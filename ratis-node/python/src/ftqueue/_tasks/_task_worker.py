@@ -53,7 +53,6 @@ class TaskWorker:
     periodic: Sequence[Periodic]
     report_death: _deaths.Reporter = _deaths.log_death
     databases: once_databases.Listing = once_databases.given
-    each_minute: Callable[[], None] = lambda: None
 
     def work(self, queues: Sequence[str], given: Mapping[str, Any], launch: Launch | None = None, preload: bool = False) -> None:
         """Works like `Client.work` with the `given` options. Handler processes are forks with `preload`, or without `launch`.
@@ -69,7 +68,6 @@ class TaskWorker:
             launch is not None,
             self.databases,
             holds_takes,
-            self.each_minute,
         )
         given = {"fair": len(queues) > 1, **given, "_application": application}
         # Not a copy, which would share mutable values such as Sentry's scope. But an initializer sets variables for the jobs.

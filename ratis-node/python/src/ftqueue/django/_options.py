@@ -1,10 +1,11 @@
 """The OPTIONS of a backend in the setting TASKS."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Literal
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
+from django.db import DEFAULT_DB_ALIAS
 
 from .._tasks._task_queues import TaskQueues
 
@@ -22,10 +23,15 @@ class Options:
         where = self.where = f"TASKS[{alias!r}]['OPTIONS']"
         if unknown := sorted(given.keys() - _NAMES):
             raise ImproperlyConfigured(f"{where} has the unknown key {unknown[0]!r}; the keys are {', '.join(_NAMES)}")
-        #: The alias of the database that has the outbox, or None.
-        self.outbox: str | None = "default" if given.get("OUTBOX") is True else given.get("OUTBOX") or None
-        if self.outbox and self.outbox not in settings.DATABASES:
-            raise ImproperlyConfigured(f"{where}['OUTBOX'] must be True or one of DATABASES: {', '.join(settings.DATABASES)}")
+        outbox = given.get("OUTBOX")
+        if not (outbox is None or isinstance(outbox, bool) or outbox in list(settings.DATABASES)):
+            aliases = ", ".join(settings.DATABASES)
+            raise ImproperlyConfigured(f"{where}['OUTBOX'] must be True, False or one of DATABASES: {aliases}")
+        #: None for rows only in transactions, False for no rows, or the alias of the database that also gets the other tasks.
+        self.outbox = _outbox_of(given)
+        others = [each.get("OPTIONS", {}) for each in settings.TASKS.values() if each["BACKEND"].startswith("ftqueue.")]
+        #: The option OUTBOX of each backend with another cluster.
+        self.of_other_clusters = [_outbox_of(each) for each in others if each.get("CONNECT") != given.get("CONNECT")]
         self.paths = {key: given.get(key, []) for key in _EXAMPLE_PATHS}
         for key, paths in self.paths.items():
             if not isinstance(paths, (list, tuple)) or not all(isinstance(each, str) for each in paths):
@@ -39,8 +45,16 @@ class Options:
         except (TypeError, ValueError) as error:
             raise ImproperlyConfigured(f"{where} has a wrong CLIENT or KEEP_DONE: {error}") from None
 
+    def uses(self, database: str) -> bool:
+        """Tells whether the outbox of this alias leads to the backend's cluster. A row does not name its cluster."""
+        return database == self.outbox or not self.of_other_clusters
+
     @staticmethod
     def shared(alias: str, given: Mapping[str, Any]) -> "Options":
         """Returns the same object for equal options."""
         key = alias, repr(given)
         return _shared.get(key) or _shared.setdefault(key, Options(alias, given))
+
+
+def _outbox_of(options: Mapping[str, Any]) -> str | Literal[False] | None:
+    return DEFAULT_DB_ALIAS if options.get("OUTBOX") is True else options.get("OUTBOX")

@@ -1,21 +1,73 @@
-"""Adds a push to the table `ftq_outbox`, from which `ftq outbox relay` moves it to the cluster."""
+"""Chooses the transaction that a task joins, and adds its row to the table `ftq_outbox`."""
 
-import json
-import math
-from collections.abc import Mapping
 from typing import Any
 
-_INSERT = "INSERT INTO ftq_outbox (queue, body, due_at_ms, group_key, unique_key, attributes) VALUES (%s, %s, %s, %s, %s, %s)"
+from django.core.exceptions import ImproperlyConfigured
+from django.db import DEFAULT_DB_ALIAS, DatabaseError, connections
+
+from .._outbox import rows, tables
+from .._outbox.drivers import has_code, with_marks
+from ..commands import Command
+from ._options import Options
+
+#: By the server and name of each database on PostgreSQL.
+_located: dict[tuple[str, ...], tables.Outbox] = {}
 
 
 def is_supported(connection: Any) -> bool:
     """To Django, MariaDB is MySQL."""
-    return connection.vendor in ("postgresql", "mysql")
+    return connection.vendor in ("postgresql", "mysql", "sqlite")
 
 
-def insert(connection: Any, queue: str, body: bytes, options: Mapping[str, Any]) -> None:
+def connection_for(backend: Options, in_job: bool) -> Any:
+    """Returns the connection that gets the row of a task, or None if the task is pushed without one."""
+    if backend.outbox is False:
+        return None
+    own = backend.outbox or DEFAULT_DB_ALIAS
+    candidates = [each for each in connections.all(initialized_only=True) if _is_in_transaction(each, own)]
+    if not candidates:
+        return connections[own] if backend.outbox and not in_job else None
+    connection = min(candidates, key=lambda each: (_is_in_test_case(each), each.alias != own))
+    if not is_supported(connection) or not backend.uses(connection.alias):
+        raise ImproperlyConfigured(
+            f"the task cannot commit with the transaction of database {connection.alias!r}, which has no outbox for this"
+            f" backend; enqueue it after the commit, or set 'OUTBOX': False in {backend.where}"
+        )
+    return connection
+
+
+def insert(connection: Any, push: Command[Any]) -> None:
     """Joins the connection's transaction, if it has one."""
-    due_millis = math.ceil(options["at"].timestamp() * 1000) if "at" in options else None
-    attributes = json.dumps(options["attributes"]) if options.get("attributes") else None
     with connection.cursor() as cursor:
-        cursor.execute(_INSERT, [queue, body.decode(), due_millis, options.get("group"), options.get("unique"), attributes])
+        sql, parameters = rows.insert(_outbox_of(connection, cursor), push)
+        try:
+            cursor.execute(with_marks(sql, "format"), parameters)
+        except DatabaseError as error:
+            if not has_code(error, "42P01", 1146, "no such table: main.ftq_outbox"):
+                raise
+            raise ImproperlyConfigured(
+                f"database {connection.alias!r} has no table ftq_outbox, so the task cannot be stored; add 'ftqueue.django' to"
+                f" INSTALLED_APPS, and run: manage.py migrate --database {connection.alias}"
+            ) from error
+
+
+def _is_in_transaction(connection: Any, own: str) -> bool:
+    """Without autocommit, another alias may only be read, and never commit."""
+    return bool(connection.in_atomic_block or (connection.alias == own and connection.connection and not connection.autocommit))
+
+
+def _is_in_test_case(connection: Any) -> bool:
+    """A TestCase opens a block on each of its databases, whichever the code under test uses."""
+    return bool(connection.atomic_blocks and connection.atomic_blocks[-1]._from_testcase)
+
+
+def _outbox_of(connection: Any, cursor: Any) -> tables.Outbox:
+    """Returns the same outbox for all tenants. On SQLite, a read before the INSERT would end its wait for the write lock."""
+    kind, database = connection.vendor, connection.settings_dict
+    if kind != "postgresql":
+        return tables.Outbox(kind, schema=database["NAME"] if kind == "mysql" else "main")
+    key = (connection.alias, *(str(database[part]) for part in ("HOST", "PORT", "NAME")))
+    if key not in _located or not _located[key].schema:
+        cursor.execute(tables.locating(kind))
+        _located[key] = tables.Outbox.of(kind, cursor.fetchone())
+    return _located[key]

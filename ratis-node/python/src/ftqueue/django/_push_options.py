@@ -19,17 +19,31 @@ class _TaskWithOptions(Task):
     unique: str | None = None
     #: Pairs, so that the task stays hashable.
     attributes: tuple[tuple[str, str], ...] = ()
+    remember: bool = True
 
 
 def using(
-    task: Task, *, group: str | None = None, unique: str | None = None, attributes: Mapping[str, str] | None = None
+    task: Task,
+    *,
+    group: str | None = None,
+    unique: str | None = None,
+    attributes: Mapping[str, str] | None = None,
+    remember: bool | None = None,
 ) -> Task:
-    """Returns a copy of the task with these options of `Client.push`, which `Task.using` lacks. Other backends ignore them."""
+    """Returns a copy of the task with these options of `Client.push`, which `Task.using` lacks. Other backends ignore them.
+
+    With `remember=False`, each run of a job enqueues it again.
+    """
     if not isinstance(task, _TaskWithOptions):
         task = _TaskWithOptions(**{field.name: getattr(task, field.name) for field in fields(Task)})
     if attributes is not None:
         task = replace(task, attributes=tuple(attributes.items()))
-    return replace(task, **{name: value for name, value in (("group", group), ("unique", unique)) if value is not None})
+    given = {"group": group, "unique": unique, "remember": remember}
+    return replace(task, **{name: value for name, value in given.items() if value is not None})
+
+
+def is_remembered(task: Task) -> bool:
+    return not isinstance(task, _TaskWithOptions) or task.remember
 
 
 def push_options(task: Task, run_after: datetime | None) -> dict[str, Any]:

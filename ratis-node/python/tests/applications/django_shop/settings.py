@@ -7,7 +7,7 @@ import os
 # The package `tests` has silenced it.
 logging.getLogger("ftqueue").handlers.clear()
 
-OPTIONS = {"KEEP_DONE": 600, **json.loads(os.environ.get("OPTIONS", "{}"))}
+OPTIONS = {"KEEP_DONE": 600, "OUTBOX": False, **json.loads(os.environ.get("OPTIONS", "{}"))}
 TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "QUEUES": [], "OPTIONS": OPTIONS}}
 DATABASES = {"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": "database"}}
 INSTALLED_APPS = ["ftqueue.django", "tests.applications.django_shop"]

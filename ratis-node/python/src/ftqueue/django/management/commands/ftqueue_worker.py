@@ -21,7 +21,6 @@ from ... import _declarations, _once, _registry
 from ..._backend import Backend
 from ..._handler import DEATH_LOG, Handler
 from ..._limits import limits_of
-from ..._relay_watch import RelayWatch
 
 
 class Command(BaseCommand):
@@ -65,10 +64,7 @@ class Command(BaseCommand):
         pid = self._launch.worker_pid if self._launch else os.getpid()
         handler = Handler(backend, flags["name"] or f"{socket.gethostname()}:{pid}", hooks)
         tasks = [Definition(each.module_path, each.queue_name, each.func, limits_of(each)) for each in _registry.tasks()]
-        watch = RelayWatch(backend.settings.outbox).check if backend.settings.outbox else lambda: None
-        worker = TaskWorker(
-            backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death, _once.databases, watch
-        )
+        worker = TaskWorker(backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death, _once.databases)
         try:
             _once.named_schemas()
         except TypeError as error:
