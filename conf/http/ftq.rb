@@ -136,8 +136,11 @@ module Ftq
 
   # The Rack application that runs jobs for `ftq work --url`. Without FTQ_URL_SECRET, it runs none.
   module Route
-    # The job that runs in this thread, and the records that it has enqueued of itself.
-    Run = Struct.new(:job_id, :retries)
+    # The job that runs in this thread, the records that it has enqueued of itself, and the time from which it should pause.
+    Run = Struct.new(:job_id, :retries, :pause_at)
+
+    # The share of its time that a job uses. The rest lets it reach its next checkpoint before the deadline.
+    USABLE_TIME = 0.8
 
     class << self
       def call(env)
@@ -159,7 +162,18 @@ module Ftq
         true
       end
 
+      # Returns whether the job of this thread is close to its deadline.
+      def pause?
+        pause_at = Thread.current[:ftq_run]&.pause_at
+        !pause_at.nil? && Time.now >= pause_at
+      end
+
       private
+
+      def pause_time(deadline)
+        now = Time.now
+        deadline && now + USABLE_TIME * (Time.iso8601(deadline) - now)
+      end
 
       def worker?(authorization)
         secret = ENV.fetch("FTQ_URL_SECRET", "").strip
@@ -179,7 +193,7 @@ module Ftq
 
         # The item of a schedule needs only the class and its arguments.
         job = { "job_id" => request["id"], "queue_name" => request["queue"] }.merge(job.compact)
-        run = Thread.current[:ftq_run] = Run.new(job["job_id"], [])
+        run = Thread.current[:ftq_run] = Run.new(job["job_id"], [], pause_time(request["deadline"]))
         # Rails wraps this in its executor and reloader.
         ActiveJob::Base.execute(job.merge("provider_job_id" => request["id"]))
         { outcome: "done", push: run.retries }
@@ -214,11 +228,14 @@ module ActiveJob
         job.provider_job_id = @client.push(job.queue_name, [record]).first unless Ftq::Route.keep_retry(job, record)
       end
 
-      # Returns how many jobs are stored. Each other job has an enqueue_error.
+      # Returns the number of jobs. Raises Ftq::PushError if some have failed; each of those has an enqueue_error, and the others are stored.
       def enqueue_all(jobs)
         pairs = jobs.map { |job| [job, record_of(job, job.scheduled_at)] }
         pairs.group_by { |job, _| job.queue_name }.each { |queue, of_queue| push_in_slices(queue, of_queue) }
-        jobs.count(&:successfully_enqueued?)
+        errors = jobs.filter_map(&:enqueue_error)
+        raise errors.first, "#{errors.size} of #{jobs.size} jobs failed to enqueue: #{errors.first.message}" if errors.any?
+
+        jobs.size
       end
 
       # Rails 7.2 asks this. The cluster is no part of a database transaction.
@@ -226,9 +243,9 @@ module ActiveJob
         true
       end
 
-      # The continuations of Rails 8.1 ask this. A worker that stops waits for its open requests.
+      # A continuation asks this at each checkpoint, and if it is true, enqueues itself with its cursor.
       def stopping?(*)
-        false
+        Ftq::Route.pause?
       end
 
       private
@@ -257,5 +274,12 @@ module ActiveJob
         end
       end
     end
+  end
+end
+
+# Otherwise a job could run before its rows are committed, or although they roll back. Active Job has this setting from 7.2 on.
+ActiveSupport.on_load(:active_job) do
+  if respond_to?(:enqueue_after_transaction_commit=)
+    self.enqueue_after_transaction_commit = ActiveJob::VERSION::MAJOR < 8 ? :always : true
   end
 end

@@ -4,6 +4,12 @@
 require "logger"
 require "socket"
 require "stringio"
+require "active_job"
+require "active_support/all"
+require "active_support/testing/time_helpers"
+
+# Active Job has this from 7.2 on.
+ActiveJob::Base.class_attribute :enqueue_after_transaction_commit unless ActiveJob::Base.respond_to?(:enqueue_after_transaction_commit)
 require_relative "../../../../conf/http/ftq"
 
 API = URI(ENV.fetch("FTQ_API"))
@@ -11,6 +17,8 @@ ActiveJob::Base.logger = Logger.new(nil)
 ActiveJob::Base.queue_adapter = :ftq
 
 class TextJob < ActiveJob::Base
+  include ActiveSupport::Testing::TimeHelpers
+
   RUNS = Queue.new
 
   # Active Job has these from 7.0 on.
@@ -22,7 +30,7 @@ class TextJob < ActiveJob::Base
   def perform(text)
     RUNS << provider_job_id
     TextJob.perform_later("child") if text == "parent"
-    retry_job if text == "again"
+    retry_job if text == "again" || (text == "long" && self.class.queue_adapter.stopping?)
     raise IOError, "busy \xFF".b if text == "busy"
     raise NotImplementedError, "too\n  late" if text == "again"
   end
@@ -65,8 +73,10 @@ def post(body, authorization = "Bearer secret")
   status == 200 ? JSON.parse(answer.join) : status
 end
 
-def request(item) = JSON.generate(id: "1-2", queue: "served", item: item)
-def request_of(text) = request(JSON.generate(TextJob.new(text).serialize))
+def request(item, seconds = 300) = JSON.generate(id: "1-2", queue: "served", item: item, deadline: (Time.now + seconds).utc.iso8601(3))
+def request_of(text, *seconds) = request(JSON.generate(TextJob.new(text).serialize), *seconds)
+
+check true, [true, :always].include?(TextJob.enqueue_after_transaction_commit)
 
 # A push is stored once through three bad answers, and the next push begins at the address that has answered.
 spoiled = [spoiling(""), spoiling("HTTP/1.1 502 Bad Gateway\r\n\r\n"), spoiling("HTTP/1.1 201 Created\r\nContent-Length: 20\r\n\r\n{\"ids\"")]
@@ -86,19 +96,21 @@ check (due - 2..due + 2), Time.iso8601(stored(TextJob.set(wait_until: due).perfo
 check "ready", stored(TextJob.set(wait: -60).perform_later("late").provider_job_id)["state"]
 check(/got 404: .*NO_SUCH_QUEUE/, error_of { TextJob.set(queue: "missing").perform_later("lost") })
 
-# enqueue_all splits by number and by size, and a refusal fails only its own jobs.
+# enqueue_all splits by number and by size, and a refusal fails only its own jobs, but raises.
 many = Array.new(1_001) { TextJob.new("x").tap { |job| job.queue_name = "a b/ü" } }
 large = [400_000, 400_000, 400_000, 1_100_000, 1].map { |length| TextJob.new("é" * (length / 2)) }
 large.last.scheduled_at = due.to_f
 lost = TextJob.new("lost").tap { |job| job.queue_name = "missing" }
-check 1_005, adapter.enqueue_all([lost, *large, *many])
+check(/^2 of 1007 jobs failed to enqueue: .*NO_SUCH_QUEUE/, error_of { adapter.enqueue_all([lost, *large, *many]) })
 check [false, true, true, true, false, true], [lost, *large].map(&:successfully_enqueued?)
 check [404, nil, nil, nil, 413, nil], [lost, *large].map { |job| job.enqueue_error&.message&.[](/got (\d+)/, 1)&.to_i }
 check "delayed", stored(large.last.provider_job_id)["state"]
 check 1_001, many.map(&:provider_job_id).uniq.size
+lost.queue_name = "default"
+check 1, adapter.enqueue_all([lost])
 
 # After one timeout, the other slices are not sent.
-check 0, adapter(api: spoiling(""), timeout: 0).enqueue_all(large)
+check(/^5 of 5 jobs/, error_of { adapter(api: spoiling(""), timeout: 0).enqueue_all(large) })
 check 1, large.map { |job| job.enqueue_error.object_id }.uniq.size
 check Ftq::PushTimeout, large.last.enqueue_error
 
@@ -125,4 +137,11 @@ check (due..due + 60), Time.iso8601(again["dueAt"]) + 0.001
 check({ "outcome" => "retry", "reason" => "IOError: busy \uFFFD" }, post(request(again["item"])))
 check({ "outcome" => "retry", "reason" => "NotImplementedError: too late" }, post(request_of("again")))
 check "served", post(request('{"job_class":"TextJob","arguments":["busy"]}')).fetch("push").first["queue"]
+
+# A job that asks the adapter, as a continuation does, pauses before its deadline.
+check [], post(request_of("long")).fetch("push")
+check 1, post(request_of("long", 0)).fetch("push").size
+check false, adapter.stopping?
+TextJob.before_perform { travel 270 }
+check 1, post(request_of("long")).fetch("push").size
 puts "all checks passed"

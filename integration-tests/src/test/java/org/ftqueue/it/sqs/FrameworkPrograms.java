@@ -130,6 +130,9 @@ final class FrameworkPrograms implements AutoCloseable {
         write(
                 "symfony/config/packages/messenger.yaml",
                 atGateway(PageBlocks.of("clients/symfony.md", "yaml").get(0)));
+        write(
+                "symfony/src/RefuseLongDelays.php",
+                PageBlocks.of("clients/symfony.md", "php").get(0));
         Running worker = follow("symfony", programs);
         applications.add(new Application("messages", programs.start("php", "bin/console", "send"), worker));
     }
@@ -207,6 +210,7 @@ final class FrameworkPrograms implements AutoCloseable {
                             all.stream().filter(job -> job % 50 != 7).toList());
         }
         assertThat(ftq.done("queue", "size", "jobs.dead")).isEqualTo("4\n");
+        assertThat(ftq.done("queue", "size", "failed")).isEqualTo("4\n");
         // The other two are discarded.
         assertThat(ftq.done("queue", "size", "default.dead")).isEqualTo("2\n");
         assertThat(ftq.done("queue", "failures", "default", "-o", "plain"))
