@@ -23,6 +23,9 @@ final class PageReader {
 
     private static final Pattern REFUSAL = Pattern.compile("ftq: .* \\([A-Z_]+\\)");
 
+    /** The body that {@code ftq work} adds to an item's id only on a terminal. */
+    private static final Pattern BODY = Pattern.compile("(?<=\\d) \\('[^']*'\\)");
+
     private final Desk desk;
 
     /** The page was written on a new cluster, whose first queue has the id 1. */
@@ -48,7 +51,7 @@ final class PageReader {
         List<String> differences = new ArrayList<>();
         for (String step : String.join("", blocks).split("(?m)^(?=\\$ )")) {
             String[] commandAndOutput = step.substring("$ ".length()).split("\n", 2);
-            String shown = commandAndOutput[1];
+            String shown = BODY.matcher(commandAndOutput[1]).replaceAll("");
             FtqCommand.Ended ended = run(shifted(commandAndOutput[0], earlierQueues));
             String printed = shifted(ended.err() + ended.out(), -earlierQueues);
             if (ended.code() != exitCodeOf(shown)

@@ -105,8 +105,8 @@ class WorkCommandIT {
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.err())
                 .isEqualTo(
-                        "no address\nftq: 'a' failed: exit code 3; item " + dead.id()
-                                + " is now a dead letter in 'tasks.dead'\nftq: 1 of 1 runs failed; 1 item is now a dead letter\n");
+                        "no address\nftq: item " + dead.id()
+                                + " failed: exit code 3; it is now a dead letter in 'tasks.dead'\nftq: 1 of 1 runs failed; 1 item is now a dead letter\n");
         assertThat(JsonFields.of(failed.out()).values())
                 .containsEntry("outcome", "dead")
                 .containsEntry("exitCode", "3")
@@ -124,8 +124,8 @@ class WorkCommandIT {
     void optionsChooseTheRetries() {
         ftq.run("queue", "push", "tasks", "65", "1");
         assertThat(work("--reject-on 64,65 --backoff 5m..6m", "exit $(cat)").err())
-                .contains("'65' failed: exit code 65; item", "is now a dead letter")
-                .containsPattern("'1' failed: exit code 1; again in [56]m");
+                .contains("-0 failed: exit code 65; it is now a dead letter")
+                .containsPattern("-1 failed: exit code 1; again in [56]m");
         for (String wrong : List.of("--backoff 1m..1s", "--backoff 1s-1m", "--backoff 1s..", "--reject-on 0")) {
             Ended refused = work(wrong, "true");
             assertThat(refused.code()).as(wrong).isEqualTo(2);
@@ -174,7 +174,9 @@ class WorkCommandIT {
                 "sh",
                 "-c",
                 "[ $(cat) != odd ] || no-such-converter 2>/dev/null");
-        assertThat(ended.err()).contains("'odd' goes back uncounted", "'odd' failed: exit code 127; item");
+        assertThat(ended.err())
+                .contains("-0 goes back uncounted", "-0 failed: exit code 127; it is now")
+                .doesNotContain("odd");
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ftq.done("queue", "pop", "tasks.dead", "--count", "9")).isEqualTo("odd\n");
     }
@@ -192,7 +194,7 @@ class WorkCommandIT {
                         "sh",
                         "-c",
                         "trap 'kill $PPID; trap - TERM; kill $$' TERM; kill $(cat /proc/$PPID/task/*/children); sleep 100");
-        assertThat(ended.err()).contains("'a' goes back uncounted: exit code 143");
+        assertThat(ended.err()).contains("-0 goes back uncounted: exit code 143");
         assertThat(ended.code()).isZero();
         assertThat(ftq.done("queue", "pop", "tasks")).isEqualTo("a\n");
     }
@@ -324,6 +326,11 @@ class WorkCommandIT {
         assertThat(worker.shell("ftq work tasks --count 1" + program)).isEqualTo(new Ended(0, ",plain\n", ""));
         assertThat(worker.shell("ftq work tasks --count 1 --pass-secrets" + program))
                 .isEqualTo(new Ended(0, "sesame,plain\n", ""));
+
+        ftq.run("queue", "push", "tasks", "c");
+        worker.with("API_TOKEN", "hunter2")
+                .shell("ftq work tasks --count 1 -- sh -c 'echo $API_TOKEN is wrong >&2; exit 3'");
+        assertThat(items().get(0).failure().orElseThrow().reason()).isEqualTo("exit code 3: [secret] is wrong");
     }
 
     @Test
@@ -332,7 +339,7 @@ class WorkCommandIT {
         Ended failed = work("-o json --backoff 1s", "echo why >&2; exit 3");
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.err())
-                .isEqualTo("why\nftq: 'a' failed: exit code 3; again in 1s\n"
+                .matches("why\nftq: item \\d+-0 failed: exit code 3; again in 1s\n"
                         + "ftq: 1 of 1 runs failed; their items will be redelivered\n");
         assertThat(JsonFields.of(failed.out()).values())
                 .containsEntry("item", "a")
@@ -350,9 +357,9 @@ class WorkCommandIT {
         ftq.run("queue", "push", "tasks", "b");
         Ended hung = work("--limit 500ms", "trap '' TERM INT; sleep 1000; sleep 1000");
         assertThat(hung.code()).isEqualTo(1);
-        assertThat(hung.err()).contains("'b' runs longer than --limit allows", "'b' failed");
+        assertThat(hung.err()).contains("-1 runs longer than --limit allows", "-1 failed");
         ftq.run("queue", "push", "tasks", "c");
-        assertThat(work("--to outcomes --count 1", "yes").err()).contains("' failed: it printed more than");
+        assertThat(work("--to outcomes --count 1", "yes").err()).contains(" failed: it printed more than");
     }
 
     @Test
@@ -364,7 +371,7 @@ class WorkCommandIT {
         Ended broken = work("", "no-such-program");
         assertThat(broken.code()).isEqualTo(7);
         assertThat(broken.err())
-                .contains("'a' goes back uncounted: exit code 127; ready again")
+                .contains("-0 goes back uncounted: exit code 127; ready again")
                 .endsWith("ftq: the program cannot be run: exit code 127\n");
         Ended noDisk =
                 DESK.ftq().with("FTQ_CLI_OPTS", "-Djava.io.tmpdir=/dev/null").run("work", "tasks", "--", "cat");
@@ -392,6 +399,7 @@ class WorkCommandIT {
         hurried.type(CTRL_C);
         hurried.awaitScreen("finishing 1; Ctrl-C again");
         hurried.type(CTRL_C);
+        hurried.awaitScreen("-1 ('b') goes back uncounted");
         assertThat(hurried.awaitEnd()).isEqualTo(130);
         assertThat(ftq.run("queue", "pop", "tasks").out()).isEqualTo("b\n");
     }

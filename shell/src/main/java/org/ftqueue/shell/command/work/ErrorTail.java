@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ftqueue.text.ErrorSummary;
 import org.ftqueue.tls.AccessKey;
 
@@ -20,6 +23,16 @@ final class ErrorTail implements Printed {
 
     private static final Pattern ACCESS_KEY = Pattern.compile(AccessKey.PREFIX + "[0-9a-f_]+");
 
+    /** The password before the host of a URL, or among its parameters. */
+    private static final List<Pattern> URL_PASSWORDS = List.of(
+            Pattern.compile("://[^\\s/:\"]*+:([^\\s/\"]+)@"), Pattern.compile("(?i)[?&;]password=([^\\s&;\"']+)"));
+
+    private static final Pattern SECRET_NAME = Pattern.compile(
+            "(?i)(?!.*_(FILE|PATH|DIR|DIRECTORY)$).*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|KEY$|_PASS$|_PWD$).*");
+
+    /** Shorter values, such as 1 or false, also occur in ordinary text. */
+    private static final int SHORTEST_SECRET = 6;
+
     /** Leaves some space for the end. */
     private static final int MOST_SUMMARY_BYTES = 800;
 
@@ -32,7 +45,7 @@ final class ErrorTail implements Printed {
 
     private byte[] kept = new byte[0];
 
-    /** Access keys are never kept, nor is any line of these secrets, since a program may join or indent the lines. */
+    /** Access keys and the passwords of URLs are never kept, nor is any line of these secrets, since a program may join or indent the lines. */
     ErrorTail(Printed next, Collection<String> secrets) {
         this.secretLines = secrets.stream()
                 .flatMap(String::lines)
@@ -40,6 +53,22 @@ final class ErrorTail implements Printed {
                 .filter(part -> !part.isEmpty())
                 .toList();
         this.next = next;
+    }
+
+    /** Returns the lines of the variables that are named like secrets, and the passwords of the URLs in all variables. */
+    static List<String> secretsIn(Map<String, String> variables) {
+        return variables.entrySet().stream()
+                .flatMap(variable -> Stream.concat(
+                        SECRET_NAME.matcher(variable.getKey()).matches()
+                                ? variable.getValue().lines()
+                                : Stream.empty(),
+                        urlPasswords(variable.getValue()).map(url -> url.group(1))))
+                .filter(secret -> secret.strip().length() >= SHORTEST_SECRET)
+                .toList();
+    }
+
+    private static Stream<MatchResult> urlPasswords(String text) {
+        return URL_PASSWORDS.stream().flatMap(url -> url.matcher(text).results());
     }
 
     @Override
@@ -108,6 +137,7 @@ final class ErrorTail implements Printed {
     private String withoutSecrets(String all, int from, int end) {
         BitSet secret = new BitSet();
         ACCESS_KEY.matcher(all).results().forEach(key -> secret.set(key.start(), key.end()));
+        urlPasswords(all).forEach(url -> secret.set(url.start(1), url.end(1)));
         for (String part : secretLines) {
             for (int at = all.indexOf(part); at >= 0; at = all.indexOf(part, at + 1)) {
                 secret.set(at, at + part.length());

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
@@ -32,14 +33,17 @@ final class Program implements AutoCloseable {
 
     private final List<String> command;
     private final Supplier<Map<String, String>> secrets;
+    private final List<String> inheritedSecrets;
     private final Optional<TemporaryCluster> temporary;
     private final Watchdog watchdog;
 
     private Program(
             List<String> command,
             Supplier<Map<String, String>> secrets,
+            List<String> inheritedSecrets,
             Optional<TemporaryCluster> temporary,
             Watchdog watchdog) {
+        this.inheritedSecrets = inheritedSecrets;
         this.temporary = temporary;
         this.command = command;
         this.secrets = secrets;
@@ -63,14 +67,16 @@ final class Program implements AutoCloseable {
                             ? name + ": no such program, or not an executable one"
                             : "there is no program '" + name + "' on the PATH");
         }
+        List<String> inherited = ErrorTail.secretsIn(environment.variables());
         if (!SearchPath.has("setsid", environment)) {
-            return new Program(words, secrets, temporary, Watchdog.none());
+            return new Program(words, secrets, inherited, temporary, Watchdog.none());
         }
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(words);
         return new Program(
                 List.copyOf(command),
                 secrets,
+                inherited,
                 temporary,
                 Watchdog.start(Path.of(System.getProperty("java.io.tmpdir"), SOCKETS)));
     }
@@ -83,9 +89,10 @@ final class Program implements AutoCloseable {
         return Files.isRegularFile(file) && Files.isExecutable(file);
     }
 
-    /** The values of the secret variables that each run gets. */
+    /** Returns the secrets in the variables of a run. */
     Collection<String> secrets() {
-        return secrets.get().values();
+        return Stream.concat(secrets.get().values().stream(), inheritedSecrets.stream())
+                .toList();
     }
 
     /** Opens the socket for one run. */

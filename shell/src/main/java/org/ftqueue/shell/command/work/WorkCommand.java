@@ -309,7 +309,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     private ExitCode work(WorkOptions options, Program program, Invocation shell) throws InterruptedException {
         FtqClient client = client(shell);
         try (StopSignals signals = new StopSignals();
-                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), false)) {
+                WorkReport report = report(shell, false)) {
             WorkHandler handler = new ItemProgram(program, outputUse(), Set.copyOf(rejectOn), report, signals);
             return awaitEnd(client.work(options, handler, report), report, signals);
         }
@@ -318,7 +318,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     private ExitCode post(WorkOptions options, RouteAddress address, Invocation shell) throws InterruptedException {
         FtqClient client = client(shell);
         try (StopSignals signals = new StopSignals();
-                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), true);
+                WorkReport report = report(shell, true);
                 RouteWorker route = new RouteWorker(address, options, new RouteCommand(outputUse(), report))) {
             if (route.awaitApplication(signals.first())) {
                 return awaitEnd(route.start(client, report), report, signals);
@@ -326,6 +326,14 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
             awaitReaders(report, signals);
             return end(signals.received(), report);
         }
+    }
+
+    private static WorkReport report(Invocation shell, boolean posts) {
+        return new WorkReport(
+                shell.output(),
+                shell.statusLine(),
+                shell.environment().terminal().error(),
+                posts);
     }
 
     private static FtqClient client(Invocation shell) {

@@ -35,6 +35,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     private final ErrorLines errors;
     private final Optional<StatusLine> status;
 
+    private final boolean showsBodies;
     private final boolean posts;
     private final Printer out = Printer.start("work-output", this::unwritten);
     private final Printer err = Printer.start("work-errors", this::unwritten);
@@ -68,9 +69,11 @@ final class WorkReport implements WorkListener, AutoCloseable {
      * Starts the threads that print.
      *
      * @param status where somebody watches
+     * @param showsBodies whether standard error is a terminal; a log must get no bodies, which can hold secrets
      * @param posts whether jobs go to a route, whose requests cannot be terminated
      */
-    WorkReport(Output output, Optional<StatusLine> status, boolean posts) {
+    WorkReport(Output output, Optional<StatusLine> status, boolean showsBodies, boolean posts) {
+        this.showsBodies = showsBodies;
         this.posts = posts;
         this.output = output;
         this.errors = new ErrorLines(output.err());
@@ -173,7 +176,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     public synchronized void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
         dead++;
         String where = deadLetters.map(label -> " in '" + label + "'").orElse("");
-        remark(name(item) + " failed: " + reason(why) + "; item " + item.id() + " is now a dead letter" + where
+        remark(name(item) + " failed: " + reason(why) + "; it is now a dead letter" + where
                 + GroupHoldText.afterDeath(item.groupHold()));
         row(item, new End("dead", Optional.of(why), Optional.empty(), true, deadLetters));
     }
@@ -210,8 +213,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     }
 
     private void waits(WorkItem item, String what, Throwable why) {
-        remark(what + why.getMessage() + "; the worker keeps the lease and tries again (item " + item.id()
-                + " of queue " + item.queue() + ")");
+        remark(what + why.getMessage() + "; the worker keeps the lease and tries again (queue " + item.queue() + ")");
     }
 
     @Override
@@ -377,11 +379,15 @@ final class WorkReport implements WorkListener, AutoCloseable {
         startNanos
                 .keySet()
                 .forEach(
-                        item -> text.append(text.indexOf(":") < 0 ? ": " : ", ").append(name(item)));
+                        item -> text.append(text.indexOf(":") < 0 ? ": " : ", ").append(body(item)));
         return text.toString();
     }
 
-    static String name(WorkItem item) {
+    private String name(WorkItem item) {
+        return "item " + item.id() + (showsBodies ? " (" + body(item) + ")" : "");
+    }
+
+    private static String body(WorkItem item) {
         String text = item.text();
         return "'" + (text.length() > LONGEST_NAME ? text.substring(0, LONGEST_NAME - 1) + "…" : text) + "'";
     }
