@@ -9,6 +9,7 @@ from .batches import AsyncBatches, Batches
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
 from .errors import (
     Cancelled,
+    DueTooLate,
     FtqError,
     GroupFull,
     JobInterrupted,
@@ -51,6 +52,7 @@ __all__ = [
     "Batches",
     "Cancelled",
     "Client",
+    "DueTooLate",
     "Failure",
     "FtqError",
     "GroupFull",

@@ -109,7 +109,12 @@ class LargeGroup:
     """The detail of a NO_SPACE if one large group of a fair queue takes the space. The small groups can still push."""
 
 
-Detail = Obstacle | QueueFull | GroupFull | Moved | Cancelled | MissingRight | LargeGroup | None
+@dataclass(frozen=True)
+class DueTooLate:
+    """The detail of a LIMIT_EXCEEDED for an item that is due in more than 366 days."""
+
+
+Detail = Obstacle | QueueFull | GroupFull | Moved | Cancelled | MissingRight | LargeGroup | DueTooLate | None
 
 
 class FtqError(Exception):

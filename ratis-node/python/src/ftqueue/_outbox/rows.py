@@ -17,8 +17,6 @@ OPTIONS = (
     *("ttl_ms", "group_key", "unique_key", "replaces", "batch"),
 )
 
-_DELAYED_PUSH = 0x08
-
 
 def insert(outbox: Outbox, command: Command[Any]) -> tuple[str, list[object]]:
     """Takes a push, or a command that opens or closes a batch. Returns a statement with `?` for each of the parameters.
@@ -33,7 +31,7 @@ def insert(outbox: Outbox, command: Command[Any]) -> tuple[str, list[object]]:
 def _of_push(push: _pushes.Push, encoded: bytes) -> dict[str, object]:
     """Prefers the readable columns, in which plain SQL can correct a refused row."""
     tags = push.tags
-    if encoded[0] == _DELAYED_PUSH:
+    if encoded[0] == _pushes._DELAYED_PUSH:
         reader = Reader(encoded, 2 + (4 if isinstance(push.queue, int) else 1 + encoded[2]))
         tags = {1: reader.take(8), 2: reader.sized(1), 3: reader.take(8)}
     options: dict[str, Any] = {OPTIONS[tag - 1]: _column(OPTIONS[tag - 1], value) for tag, value in tags.items() if value}
@@ -41,7 +39,8 @@ def _of_push(push: _pushes.Push, encoded: bytes) -> dict[str, object]:
         raise ValueError("an item is due in at most 366 days; give an earlier time")
     # PostgreSQL stores no NUL in a text.
     if len(push.bodies) > 1 or isinstance(push.queue, int) or any("\0" in str(each) for each in options.values()):
-        return {"queue": str(push.queue), "push": encoded, "batch": options.get("batch")}
+        # A relay takes no push that asks for ids.
+        return {"queue": str(push.queue), "push": _pushes.encoded(push.queue, tags, push.bodies), "batch": options.get("batch")}
     with suppress(UnicodeDecodeError):
         if b"\0" not in push.bodies[0]:
             return {"queue": push.queue, "body": push.bodies[0].decode(), **options}

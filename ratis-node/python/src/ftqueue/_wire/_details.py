@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from ..errors import Cancelled, Detail, GroupFull, LargeGroup, MissingRight, Moved, Obstacle, QueueFull, Reason
+from ..errors import Cancelled, Detail, DueTooLate, GroupFull, LargeGroup, MissingRight, Moved, Obstacle, QueueFull, Reason
 from ._codec import Reader
 from ._codes import Codes
 
@@ -11,7 +11,7 @@ OBSTACLES = Codes[Obstacle | None]({each.value: each for each in Obstacle}, None
 #: Of the numbers of a full queue.
 UNITS = Codes[Literal["items", "bytes"] | None]({0: "items", 1: "bytes"}, None)
 
-_QUEUE_FULL, _GROUP_FULL, _MOVED, _CANCELLED, _MISSING_RIGHT, _LARGE_GROUP, _STEP = 16, 20, 32, 33, 34, 35, 37
+_QUEUE_FULL, _GROUP_FULL, _MOVED, _CANCELLED, _MISSING_RIGHT, _LARGE_GROUP, _DUE_TOO_LATE, _STEP = 16, 20, *range(32, 38)
 _BY_ID = 1
 
 
@@ -45,4 +45,6 @@ def _read_detail(kind: int, reader: Reader) -> Detail:
         return MissingRight(reader.text(2), reader.text(), reader.number(4) if reader.number(1) == _BY_ID else reader.text())
     if kind == _LARGE_GROUP:
         return LargeGroup()
+    if kind == _DUE_TOO_LATE:
+        return DueTooLate()
     return OBSTACLES.decode(kind)

@@ -48,11 +48,16 @@ def read_push(encoded: bytes) -> Push | None:
 
 
 def in_batch(push: Push, batch: bytes) -> bytes:
-    """Returns the push for another batch. The cluster accepts only the oldest opcode that can hold its options."""
-    tags, target, bodies = push.tags | {BATCH_TAG: batch}, push.head[1:], commands._batch(push.bodies)
-    delay, key, key_millis, *later = values = [tags.get(tag + 1, b"") for tag in range(max(tags))]
-    if any(later) or push.head[0] == _PUSH_FOR_IDS:
-        return push.head + commands._tags(values) + bodies
+    """Returns the push for another batch."""
+    return encoded(push.queue, push.tags | {BATCH_TAG: batch}, push.bodies, push.head[0] == _PUSH_FOR_IDS)
+
+
+def encoded(queue: Queue, tags: dict[int, bytes], items: list[bytes], ids: bool = False) -> bytes:
+    """Returns a push. The cluster accepts only the oldest opcode that can hold its options."""
+    target, bodies = commands._reference(queue), commands._batch(items)
+    delay, key, key_millis, *later = values = [tags.get(tag + 1, b"") for tag in range(max([BATCH_TAG, *tags]))]
+    if any(later) or ids:
+        return bytes([_TAGGED_PUSHES[ids]]) + target + commands._tags(values) + bodies
     if delay or key:
         return bytes([_DELAYED_PUSH]) + target + (delay or bytes(8)) + sized(1, key) + (key_millis or bytes(8)) + bodies
     return bytes([_PLAIN_PUSH]) + target + bodies

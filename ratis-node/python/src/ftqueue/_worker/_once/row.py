@@ -6,7 +6,7 @@ from contextlib import contextmanager, suppress
 from typing import Any, NamedTuple
 
 from ..._connection._failures import describe
-from ..._outbox.drivers import text_of
+from ..._outbox.drivers import quoted, text_of
 from ...errors import WorkerFaultError
 from .._presence import warn_once
 from .._search_path import Switches
@@ -148,7 +148,7 @@ class Row:
         for schema in await schemas.with_table(database) if database.dialect is MYSQL else ():
             with suppress(ValueError):
                 if await self._is_in(schemas.within(database, schema)):
-                    await database.execute(f"USE {schemas.quoted(database, schema)}")
+                    await database.execute(f"USE {quoted(database.dialect.kind, schema)}")
                     return True
         return False
 

@@ -1,0 +1,246 @@
+"""The thread that moves the rows of one database. Any number of relays, also Java's, may serve it.
+
+A relay is active while the newest checkpoint is its own, and then polls the table. The others are standbys: they move only rows
+that the active one leaves waiting. That saves statements; correctness rests on `transfer` alone.
+"""
+
+import logging
+import math
+import os
+import random
+import shlex
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import Future
+from contextlib import suppress
+from typing import Any
+
+from .. import commands
+from ..errors import FtqError, MissingRight, Reason, RejectedError
+from .checkpoint import Cluster, unless
+from .connection import NoOutboxError
+from .drivers import has_code
+from .table import Table
+from .tables import Outbox
+from .transfer import Transfer
+
+DRAIN_SECONDS = 2.0
+
+_POLL_SECONDS, _STANDBY_SECONDS = 0.05, 5.0
+#: After a round with space left, so that busy workers get larger ones.
+_GATHER_SECONDS = 0.01
+#: A standby leaves a row to the active relay for so long.
+_GRACE_SECONDS = 0.2
+_START_SECONDS = 1.0
+#: Ages of the checkpoint: the active relay rewrites it, a standby does, and it shows no running relay any more.
+_REFRESH_SECONDS, _TAKE_OVER_SECONDS, _RUNNING_SECONDS = 60, 90, 180
+
+log = logging.getLogger("ftqueue")
+_started: list["Relay"] = []
+
+
+class Relay:
+    """Takes a blocking engine of SQLAlchemy, or a function that opens a new blocking connection. `label` is for the log."""
+
+    def __init__(self, connect: Any, cluster: Cluster, label: str, clock: Callable[[], float] = time.monotonic) -> None:
+        self._table, self._cluster, self._label, self._clock = Table(connect), cluster, label, clock
+        self._transfer = Transfer(self._table, cluster, clock)
+        self._turn = threading.Lock()
+        self._woken, self._stops, self._tried = threading.Event(), threading.Event(), threading.Event()
+        self._ended: Future[None] = Future()
+        self._ended.set_running_or_notify_cancel()
+        self._started_at: float | None = None
+        self._ends_at, self._check_at = math.inf, -math.inf
+        self._must_refresh = True
+        self._is_denied = self._lacks_tables = self._has_rows = False
+        self.is_active = False
+        #: Why the thread moves nothing.
+        self.failure: str | None = None
+        self.refusals = self._transfer.refusals
+
+    @property
+    def outbox(self) -> Outbox | None:
+        """None until the relay has found its tables."""
+        return self._table.found
+
+    def start(self) -> None:
+        """Does not block. The thread logs and retries failures."""
+        if self._started_at is None:
+            self._started_at, self._must_refresh = time.monotonic(), True
+            _started.append(self)
+            threading.Thread(target=self._run, name="ftqueue-relay", daemon=True).start()
+
+    def await_start(self, seconds: float = _START_SECONDS) -> None:
+        """Blocks until the thread's first attempt has ended, but not beyond so many seconds after `start`."""
+        if self._started_at is not None and self._is_here():
+            self._tried.wait(self._started_at + seconds - time.monotonic())
+
+    def wake(self) -> None:
+        """Call it after a commit. Does not block."""
+        if self._is_here():
+            self._woken.set()
+
+    def stop(self) -> Future[None]:
+        """Lets the thread move the last rows, for `DRAIN_SECONDS` unless the database or the cluster hangs. Does not block."""
+        with suppress(ValueError):
+            _started.remove(self)
+        self._ends_at = min(self._ends_at, time.monotonic() + DRAIN_SECONDS)
+        if self._started_at is not None and self._is_here():
+            self._stops.set()
+            self._woken.set()
+            # Nobody should wait for a database that has never answered.
+            if self.outbox or self._lacks_tables:
+                return self._ended
+        ended: Future[None] = Future()
+        ended.set_result(None)
+        return ended
+
+    def flush(self) -> None:
+        """Moves all rows that the cluster accepts, on this thread, and raises any failure. For tests and short programs."""
+        with self._turn:
+            try:
+                self._transfer.forget(ends_pause=True)
+                self._drain()
+            finally:
+                self._table.close()
+
+    def _is_here(self) -> bool:
+        """Unlike a thread, a greenlet survives a fork."""
+        return self._table.pid == os.getpid()
+
+    def _run(self) -> None:
+        backoff = _GATHER_SECONDS
+        while not self._stops.is_set() and self._is_here():
+            self._woken.clear()
+            try:
+                with self._turn:
+                    pause, until = 0.0, self._look()
+                if self.failure and not self._lacks_tables:
+                    log.info("the outbox relay of %s works", self._label)
+                self.failure, self._is_denied, self._lacks_tables, backoff = None, False, False, _GATHER_SECONDS
+            except Exception as error:
+                if not isinstance(error, FtqError):
+                    self._table.close()
+                self._lacks_tables = isinstance(error, (NoOutboxError, FileNotFoundError))
+                self._report(error)
+                is_lasting = self._is_denied or not self.outbox or self._lacks_tables
+                pause, until = backoff, _STANDBY_SECONDS if is_lasting else 0
+                backoff = min(2 * backoff, 1.0)
+            self._tried.set()
+            if not self._stops.wait(pause):
+                self._woken.wait(until - pause)
+        with self._turn:
+            try:
+                if (self.outbox or self._lacks_tables) and not self._is_denied:
+                    self._must_refresh = False
+                    self._drain()
+            except Exception as error:
+                line = "the outbox relay of %s has stopped; any remaining rows wait for the next relay: %s"
+                log.log(logging.INFO if self.outbox else logging.DEBUG, line, self._label, error)
+            self._table.close()
+        self._ended.set_result(None)
+
+    def _look(self) -> float:
+        """Returns the seconds until the next look."""
+        if not self._must_refresh and self._clock() >= self._check_at:
+            self._check()
+        if self._must_refresh:
+            self._move(insists=True)
+            return 0
+        began, oldest = time.monotonic(), self._glance()
+        # Each glance scans the rows that wait, which can be many.
+        idle = max(_POLL_SECONDS, min(4 * (time.monotonic() - began), 1))
+        if oldest is not None and not self.is_active and not self._stops.wait(_GRACE_SECONDS) and self._glance() == oldest:
+            self._move(insists=True)
+        elif oldest is not None and self.is_active:
+            self._move()
+        elif self._has_rows and self._transfer.has_due_retry():
+            self._move(only_retries=not self.is_active)
+        return idle if self.is_active else _STANDBY_SECONDS * random.uniform(0.8, 1.2)
+
+    def _glance(self) -> int | None:
+        """Returns the token of the oldest row that this relay could move."""
+        self._has_rows, oldest = self._table.glance(self._transfer.movable())
+        if not self._has_rows:
+            self._transfer.forget()
+        return oldest
+
+    def _check(self) -> None:
+        """Learns whether another relay has taken over, and whether the checkpoint is old. That would set off an alert."""
+        queue = unless(self._cluster, commands.details(self._transfer.label), Reason.NO_SUCH_QUEUE)
+        self._check_at = self._clock() + _STANDBY_SECONDS
+        self.is_active = queue is not None and (queue.id, queue.pushed - 1) == self._transfer.written
+        oldest = _REFRESH_SECONDS if self.is_active else _TAKE_OVER_SECONDS
+        self._must_refresh = not queue or not queue.ready or queue.oldest_ready.total_seconds() >= oldest
+
+    def _move(self, insists: bool = False, only_retries: bool = False) -> bool:
+        """Returns False if it has left the rows to another relay. Unless it insists, it does so if another one is active."""
+        transfer, written, refresh = self._transfer, self._transfer.written, self._must_refresh
+        is_own = transfer.begin()
+        probes = is_own or refresh or self._started_at is None or self._stops.is_set()
+        done = (is_own or insists or only_retries) and transfer.run(
+            self._goes_on, refresh=refresh, probes=probes, only_retries=only_retries
+        )
+        self.is_active, self._must_refresh = done and (is_own or transfer.written != written), False
+        if not done:
+            self._woken.set()
+        return done
+
+    def _goes_on(self, had_space: bool) -> bool:
+        self._tried.set()
+        if had_space and self._started_at is not None:
+            self._stops.wait(_GATHER_SECONDS)
+        return time.monotonic() < self._ends_at
+
+    def _drain(self) -> None:
+        self._glance()
+        while (self._has_rows or self._must_refresh) and not self._move(insists=True) and time.monotonic() < self._ends_at:
+            pass
+
+    def _report(self, error: Exception) -> None:
+        failure, level = f"{type(error).__name__}: {error}".strip(), logging.WARNING
+        line = f"the outbox relay of {self._label} cannot move rows, and keeps trying: {failure}"
+        if isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
+            name = error.detail.identity if isinstance(error.detail, MissingRight) else "NAME"
+            grant = shlex.join([name, "read,push,take,manage", self._transfer.label])
+            line = f"the outbox relay lacks rights on its queue, so it moves no rows: {error.hint}; run: ftq access grant {grant}"
+            level = logging.DEBUG if self._is_denied else logging.ERROR
+            self._is_denied = self._must_refresh = True
+        elif has_code(error, "42501", 1142):
+            self._is_denied = True
+        elif self._lacks_tables and not self._transfer.label:
+            level = logging.DEBUG
+        if failure != self.failure and not self._stops.is_set():
+            log.log(level, "%s", line)
+        self.failure = failure
+
+
+def wake_all(outbox: Outbox | None = None) -> None:
+    """Wakes the relays of this process, or only those of one outbox."""
+    for each in _started.copy():
+        if outbox in (None, each.outbox):
+            each.wake()
+
+
+def _located(location: str) -> list[tuple[Outbox, Relay]]:
+    for each in _started.copy():
+        each.await_start()
+    return [(outbox, each) for each in _started.copy() if (outbox := each.outbox) and outbox.location == location]
+
+
+def resolved(found: Outbox) -> Outbox:
+    """Returns the outbox that this process relays in that database, whatever a tenant's search path has found."""
+    relayed = [outbox for outbox, _ in _located(found.location)]
+    return relayed[0] if relayed and found not in relayed else found
+
+
+def is_relayed_here(outbox: Outbox) -> bool:
+    """Tells whether a relay with its rights runs in this process, or ran in its parent at the fork."""
+    return any(own == outbox and not each._is_denied for own, each in _located(outbox.location))
+
+
+def is_running(cluster: Cluster, label: str) -> bool:
+    """Tells whether the checkpoint in this queue shows a running relay. Blocks."""
+    queue = unless(cluster, commands.details(label), Reason.NO_SUCH_QUEUE, Reason.ACCESS_DENIED)
+    return queue is not None and queue.ready > 0 and queue.oldest_ready.total_seconds() < _RUNNING_SECONDS

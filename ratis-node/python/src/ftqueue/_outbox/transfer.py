@@ -1,0 +1,243 @@
+"""Moves rows to the cluster as decision 27 says, and keeps track of those that the cluster refuses. It mirrors Java's `Transfer`.
+
+Invariant: a row that was pushed is deleted, or listed in the current checkpoint. So the order is always: know the checkpoint,
+delete its rows, select, and push only if the checkpoint is still the same.
+
+Later rows wait behind a refused one: those of its queue, of its group, or of its batch. SQL cannot see the group in an encoded
+push, so each later row of a group is read once, and gets a mark in `refusal`. The malformed rows of a queue that have no group
+count as one group. There can be any number of held batches, so they are marked in the table, and take turns a page at a time.
+"""
+
+import hashlib
+import logging
+import math
+import re
+import uuid
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from ..errors import DueTooLate, GroupFull, Reason, RejectedError
+from . import checkpoint
+from .checkpoint import Checkpoint, Cluster
+from .table import Key, Row, Table
+
+#: A member that is refused for one of these keeps its place in its queue. For any other reason, it holds only its batch.
+_ABOUT_A_QUEUE = {Reason.NO_SUCH_QUEUE, Reason.LIMIT_EXCEEDED, Reason.NO_SPACE}
+#: Other reasons are always about the whole cluster.
+_ABOUT_A_ROW = _ABOUT_A_QUEUE | {
+    *(Reason.TOO_LARGE, Reason.MALFORMED, Reason.NOT_YET, Reason.ACCESS_DENIED, Reason.UNKNOWN),
+    *(Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED, Reason.BATCH_CONFLICT),
+}
+#: Each is part of every query. A further group holds back its queue.
+_MOST_GROUPS = 200
+_PAGE_ROWS = 50
+_FIRST_PAUSE_SECONDS, _LONGEST_PAUSE_SECONDS = 0.1, 5.0
+_MALFORMED = "malformed rows"
+
+log = logging.getLogger("ftqueue")
+
+
+class Refusal(NamedTuple):
+    key: Key
+    hint: str
+    reason: Reason
+    pause: float
+    due_at: float
+
+
+class Transfer:
+    """For one thread at a time, except `refusals`. After an exception, the next call is `begin`."""
+
+    def __init__(self, table: Table, cluster: Cluster, clock: Callable[[], float]) -> None:
+        self._table, self._cluster, self._clock = table, cluster, clock
+        self._checkpoint = Checkpoint(0, 0, ())
+        self._probes = self._caught_up = True
+        self._held: list[tuple[Key, str, str]] = []
+        self._held_in_round: set[str] = set()
+        self._last_batch, self._held_due_at = "", -math.inf
+        self._groups: dict[str, Refusal] = {}
+        self._queues: dict[str, Refusal] = {}
+        #: Of the checkpoint's queue.
+        self.label = ""
+        #: The queue's id and the number of the last checkpoint that this relay has written.
+        self.written: tuple[int, int] | None = None
+        self.moved = 0
+
+    def refusals(self) -> dict[str, str]:
+        lines = [(f"batch '{batch}'", key, hint) for key, batch, hint in reversed(self._held)]
+        for name, each in (self._groups.copy() | self._queues.copy()).items():
+            lines.append((re.sub(f"(?s)^{_MALFORMED} of queue '(.*)'$", r"\1", name), each.key, each.hint))
+        return {name: f"row {key.id}: {hint}" for name, key, hint in lines}
+
+    def forget(self, ends_pause: bool = False) -> None:
+        """Refused rows that are still there are tried again; those of held batches after their pause."""
+        self._queues, self._groups, self._held = {}, {}, []
+        if ends_pause:
+            self._held_due_at = -math.inf
+
+    def movable(self) -> str:
+        """Returns a condition for the rows that wait behind no refusal."""
+        return self._table.apart_from(self._queues, [*map(_mark, self._groups)], [each.key for each in self._groups.values()])
+
+    def has_due_retry(self) -> bool:
+        return bool(self._due(self._queues) or self._due(self._groups)) or self._clock() >= self._held_due_at
+
+    def begin(self) -> bool:
+        """Reads the checkpoint, and returns whether this relay has written it."""
+        self.label, copied = self._table.identity()
+        if copied:
+            # Two tables with one checkpoint would overwrite each other's lists. A renamed one may have rows that are listed.
+            self._table.delete(checkpoint.rows_in(self._cluster, self.label))
+            self._table.replace_identity(self.label)
+            line = "the outbox was copied or renamed, and gets a new checkpoint; destroy queue '%s' if the original is gone"
+            log.warning(line, self.label)
+            self.label, _ = self._table.identity()
+        self._checkpoint, self._caught_up = checkpoint.read(self._cluster, self.label), True
+        return self._checkpoint[:2] == self.written
+
+    def run(self, goes_on: Callable[[bool], bool], *, refresh: bool, probes: bool, only_retries: bool = False) -> bool:
+        """Moves all rows that the cluster accepts, and returns False if another relay got in between.
+
+        With `refresh`, it replaces the checkpoint even without rows. With `probes`, it may do so to find the cause of a refusal.
+        `goes_on` is called after each round with rows, and learns whether that had space left.
+        """
+        self._probes = probes
+        self._table.delete(self._checkpoint.rows)
+        try:
+            if refresh:
+                self._push([])
+            while self._round(only_retries) and goes_on(self._caught_up):
+                pass
+        except RejectedError as error:
+            if error.reason is not Reason.LEASE_LOST:
+                raise
+            if checkpoint.read(self._cluster, self.label)[:2] == self._checkpoint[:2]:
+                self._checkpoint.renew(self._cluster)
+            return False
+        return True
+
+    def _round(self, only_retries: bool) -> bool:
+        for queue, key in self._due(self._queues):
+            if self._move(
+                [row for row in self._table.find(key) if not row.held and row.queue == queue and not self._awaited(row)]
+            ):
+                self._queues.pop(queue, None)
+        # The rows of waiting groups are the oldest, and would otherwise fill every round.
+        for group, key in self._due(self._groups) if self._caught_up else ():
+            rows = [row for row in self._table.find(key) if not row.held and self._awaited(row) == group]
+            if not any(row.queue in self._queues and self._queues[row.queue].key.id < key.id for row in rows) and self._move(
+                rows
+            ):
+                self._groups.pop(group, None)
+                # Its further rows may be older than the one for which the queue waits. The next round finds that one again.
+                for row in rows:
+                    self._queues.pop(row.queue, None)
+        released = [key for key, _, _ in self._due_page() if self._move(self._table.find(key))]
+        self._held_in_round.clear()
+        rows, self._caught_up = ([], True) if only_retries else self._table.oldest(self.movable())
+        by_group: dict[str | None, list[Row]] = {}
+        for row in rows:
+            by_group.setdefault(self._awaited(row), []).append(row)
+        for name in filter(None, by_group):
+            self._table.note([row.key for row in by_group[name]], _mark(name))
+        self._move(by_group.get(None, []))
+        if released:
+            self._held_due_at = -math.inf
+        elif self._held_in_round:
+            self._held = self._table.held_after("", _PAGE_ROWS)
+        return bool(released or rows)
+
+    def _due(self, refusals: dict[str, Refusal]) -> list[tuple[str, Key]]:
+        return [(name, each.key) for name, each in refusals.items() if self._clock() >= each.due_at]
+
+    def _due_page(self) -> list[tuple[Key, str, str]]:
+        if self._clock() < self._held_due_at:
+            return []
+        self._held_due_at, self._held = self._clock() + _LONGEST_PAUSE_SECONDS, self._table.held_after("", _PAGE_ROWS)
+        page = self._table.held_after(self._last_batch, _PAGE_ROWS) if self._last_batch else self._held
+        self._last_batch = page[-1][1] if len(page) == _PAGE_ROWS else ""
+        return page
+
+    def _awaited(self, row: Row) -> str | None:
+        """Returns the waiting group to which this row belongs."""
+        if not self._groups or row.group is None:
+            return None
+        # Only the cluster finds some faults, such as a time that is too far ahead.
+        first = self._groups.get(_group(row._replace(group=""), True))
+        name = _group(row, bool(row.fault) or (first is not None and first.key == row.key))
+        return name if name in self._groups else None
+
+    def _move(self, rows: Sequence[Row]) -> bool:
+        """Returns whether the rows were accepted at once. Otherwise it halves them until it has found those that are refused."""
+        try:
+            if rows:
+                self._push(rows)
+            return True
+        except RejectedError as error:
+            if error.reason not in _ABOUT_A_ROW:
+                raise
+            refusal = error
+        if len(rows) > 1:
+            self._move(rows[: len(rows) // 2])
+            rest = [row for row in rows[len(rows) // 2 :] if row.is_about_its_batch or row.queue not in self._queues]
+            self._move([row for row in rest if not self._awaited(row) and row.batch not in self._held_in_round])
+            return False
+        if self._probes and not (rows[0].held or rows[0].queue in self._queues or self._awaited(rows[0])):
+            # If the checkpoint alone is refused too, the row is not the cause.
+            self._push([])
+        self._report(rows[0], refusal)
+        return False
+
+    def _push(self, rows: Sequence[Row]) -> None:
+        for row in rows:
+            if row.fault:
+                raise RejectedError(Reason.MALFORMED, row.fault)
+        self._checkpoint = self._checkpoint.replaced(self._cluster, [row.key for row in rows], [row.command for row in rows])
+        self.written, self._probes = self._checkpoint[:2], True
+        self.moved += len(rows)
+        self._table.delete(self._checkpoint.rows)
+
+    def _report(self, row: Row, refusal: RejectedError) -> None:
+        hint = re.sub(r"^operation \d+ of \d+: ", "", refusal.hint)
+        if row.batch and (row.held or row.is_about_its_batch or refusal.reason not in _ABOUT_A_QUEUE):
+            self._table.note([row.key], hint, hold=True)
+            self._held_in_round.add(row.batch)
+            if not row.held:
+                _warn(row, f"later rows for batch '{row.batch}'", hint)
+            return
+        malformed = refusal.reason is Reason.MALFORMED or isinstance(refusal.detail, DueTooLate)
+        name, waiting = _group(row, malformed), self._groups
+        is_about_its_group = row.group is not None and (malformed or isinstance(refusal.detail, GroupFull))
+        if is_about_its_group and (name in waiting or len(waiting) < _MOST_GROUPS):
+            if row.queue in self._queues and self._queues[row.queue].key == row.key:
+                del self._queues[row.queue]
+            if name in waiting and waiting[name].key != row.key:
+                self._table.note([row.key], _mark(name))
+                return
+            others = ("only other " if name.startswith(_MALFORMED) else "later rows for ") + name
+        else:
+            self._groups.pop(self._awaited(row) or "", None)
+            name, waiting, others = row.queue, self._queues, f"later rows for queue '{row.queue}'"
+        before = waiting.get(name)
+        pause = min(2 * before.pause, _LONGEST_PAUSE_SECONDS) if before else _FIRST_PAUSE_SECONDS
+        waiting[name] = Refusal(row.key, hint, refusal.reason, pause, self._clock() + pause)
+        if not before or before.key != row.key:
+            _warn(row, others, hint)
+        if not before or before[:2] != (row.key, hint):
+            self._table.note([row.key], hint)
+
+
+def _group(row: Row, malformed: bool) -> str:
+    name = f"group '{row.group}'" if row.group else _MALFORMED if malformed else "the unnamed group"
+    return f"{name} of queue '{row.queue}'"
+
+
+def _mark(group: str) -> str:
+    """It hides its row only from a relay for which the group waits, so it is never removed. Java's relay writes the same."""
+    digest = hashlib.md5(group.encode(errors="surrogateescape"), usedforsecurity=False).digest()
+    malformed, later = "is malformed, and waits for an earlier malformed row", "waits for an earlier row of its group"
+    return f"{malformed if group.startswith(_MALFORMED) else later}; group id {uuid.UUID(bytes=digest, version=3)}"
+
+
+def _warn(row: Row, others: str, hint: str) -> None:
+    log.warning("row %d of ftq_outbox is refused, and %s wait for it: %s", row.key.id, others, hint)
