@@ -1,0 +1,13 @@
+package org.ftqueue.it.outbox;
+
+import org.ftqueue.outbox.TestedRelay;
+import org.junit.jupiter.api.Tag;
+
+/** Python's relay on MariaDB. */
+@Tag("full")
+class PythonMySqlOutboxIT extends MySqlOutboxIT {
+    @Override
+    protected TestedRelay.Language language() {
+        return PythonRelays.withDriversOfDjango();
+    }
+}

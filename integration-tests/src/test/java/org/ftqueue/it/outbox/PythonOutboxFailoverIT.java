@@ -1,0 +1,13 @@
+package org.ftqueue.it.outbox;
+
+import org.ftqueue.outbox.TestedRelay;
+import org.junit.jupiter.api.Tag;
+
+/** Python's relay while a primary shows commits that its synchronous standby lacks. */
+@Tag("full")
+class PythonOutboxFailoverIT extends OutboxFailoverIT {
+    @Override
+    TestedRelay.Language language() {
+        return PythonRelays.withOtherDrivers();
+    }
+}
