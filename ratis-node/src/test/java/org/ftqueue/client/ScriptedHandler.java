@@ -1,17 +1,15 @@
 package org.ftqueue.client;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
-import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -29,7 +27,7 @@ final class ScriptedHandler {
     private final NavigableMap<Integer, CompletableFuture<Void>> turns = new ConcurrentSkipListMap<>();
 
     /** Stands in for the table {@code ftq_once}, whose module is built after this one. Only the handler whose turn it is uses it. */
-    private final Map<ItemId, Map<String, JobRun.Split>> effects = new HashMap<>();
+    private final Set<List<Object>> effects = new HashSet<>();
 
     private int starts;
 
@@ -88,19 +86,12 @@ final class ScriptedHandler {
         return new QueueCommand.Push(QueueRef.of(Label.of(queue)), List.of(new byte[SimulatedWorkers.BULK_BYTES]));
     }
 
-    /** Makes the calls of {@link JobRun} that the outbox's once makes. */
+    /** Makes the calls of {@link JobRun} that the outbox's once makes. No relay moves the row. */
     private void once(WorkItem item, String queue, String text) {
-        JobRun run = JobRun.of(item);
-        Map<String, JobRun.Split> rows = effects.computeIfAbsent(item.id(), id -> new HashMap<>());
-        Optional<JobRun.Split> stored = Optional.ofNullable(rows.get(text));
-        stored.flatMap(JobRun.Split::owed).ifPresent(run::adopt);
-        try (JobRun.Part part = run.record(text, false).orElseThrow()) {
-            if (stored.isPresent()) {
-                part.replay(stored.get().replayed());
-            } else {
+        try (JobRun.Part part = JobRun.of(item).record(text, false).orElseThrow()) {
+            if (effects.add(List.of(item.id(), text))) {
+                part.beginWrites(row -> history.committed(item.lease().toString(), text), () -> true);
                 item.push(queue, text);
-                rows.put(text, part.split(true, false));
-                history.committed(item.lease().toString(), text);
             }
             part.keep();
         }

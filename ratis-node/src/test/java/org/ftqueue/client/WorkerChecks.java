@@ -52,18 +52,13 @@ record WorkerChecks(
         job.last().forEach(text -> requireArrivals(job, text, done ? 1 : 0, done ? 1 : 0));
     }
 
-    /** A push of once arrives whatever becomes of its job. Only what a worker has left to the sweep of the table may be missing. */
+    /** A push of once is a row of the outbox, whose relay is outside the simulation. */
     private void checkEffects(RandomJob job, List<Delivery> deliveries, boolean done) {
-        job.effects().forEach(text -> requireArrivals(job, text, done ? 1 : 0, 1));
         List<String> committed =
                 deliveries.stream().flatMap(each -> each.effects().stream()).toList();
         require(Set.copyOf(committed).size() == committed.size(), job, "has committed an effect twice");
-        for (Delivery each : deliveries) {
-            boolean leftToSweep = each.ends().contains("unsettled")
-                    || history.hasLogged(each.id(), "wait in ftq_once")
-                    || (!conditions.isCalm() && !each.ends().contains("done"));
-            each.effects().forEach(text -> requireArrivals(job, text, leftToSweep ? 0 : 1, 1));
-        }
+        require(!done || committed.containsAll(job.effects()), job, "is done without an effect");
+        committed.forEach(text -> requireArrivals(job, text, 0, 1));
     }
 
     private void checkEnds(RandomJob job, Delivery delivery) {

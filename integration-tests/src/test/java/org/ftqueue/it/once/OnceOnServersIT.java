@@ -1,7 +1,6 @@
 package org.ftqueue.it.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
@@ -10,7 +9,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -92,15 +90,6 @@ class OnceOnServersIT {
         }
 
         @Test
-        void aPlainStatementThatRollsBackDropsPushes() throws SQLException {
-            checkSavepointsInSql((connection, sql) -> {
-                try (Statement statement = connection.createStatement()) {
-                    statement.executeUpdate(sql);
-                }
-            });
-        }
-
-        @Test
         void unrelatedJobsDoNotMakeEachOtherFail() throws SQLException {
             OnceScenario.prepare(pool);
             ftq.push("jobs", "a".repeat(200).split(""));
@@ -133,18 +122,6 @@ class OnceOnServersIT {
         OnSerializablePostgres() {
             super(postgres.url());
             pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
-        }
-
-        @Test
-        void aReleaseThatFailsLeavesItsSavepoint() throws SQLException {
-            checkSavepointsInSql((connection, sql) -> {
-                if (sql.startsWith("rollback")) {
-                    for (String failing : List.of("SELECT 1 / 0; RELEASE SAVEPOINT line", "RELEASE SAVEPOINT line")) {
-                        assertThatThrownBy(() -> Sql.run(connection, failing)).isInstanceOf(SQLException.class);
-                    }
-                }
-                Sql.run(connection, sql);
-            });
         }
     }
 

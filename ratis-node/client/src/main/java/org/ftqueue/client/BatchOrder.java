@@ -1,8 +1,9 @@
 package org.ftqueue.client;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 
@@ -29,27 +30,34 @@ final class BatchOrder {
         }
     }
 
-    /** Returns whether the command closes a batch to which the staying ones add members. */
-    static boolean closesEarly(QueueCommand command, List<QueueCommand> staying) {
-        return command instanceof QueueCommand.CloseBatch close && hasMember(staying, close.name());
-    }
-
-    /** Returns the commands after copies of the staying ones that open their batches. An equal open changes nothing. */
-    static List<QueueCommand> withTheirOpens(List<QueueCommand> commands, List<QueueCommand> staying) {
-        List<QueueCommand> all = new ArrayList<>(commands);
-        for (int i = staying.size() - 1; i >= 0; i--) {
-            if (staying.get(i) instanceof QueueCommand.OpenBatch open
-                    && all.stream()
-                            .anyMatch(command -> neededBatch(command)
-                                    .equals(Optional.of(open.batch().name())))) {
-                all.add(0, open);
-            }
+    /**
+     * Throws {@link IllegalStateException} if a relay could bring the command to its batch too early or too late.
+     *
+     * @param open the batches that the transaction of once has opened, and not closed
+     */
+    static void requireInOnce(QueueCommand command, Set<Label> open, Supplier<List<QueueCommand>> staying) {
+        if (command instanceof QueueCommand.OpenBatch nested
+                && nested.batch().parent().isPresent()) {
+            throw new IllegalStateException("the parent of batch '"
+                    + nested.batch().name() + "' could finish before the outbox has opened it; open it after once");
         }
-        return all;
+        Label batch = neededBatch(command).filter(name -> !open.contains(name)).orElse(null);
+        if (batch == null) {
+            return;
+        } else if (!(command instanceof QueueCommand.CloseBatch)) {
+            throw new IllegalStateException("a push inside once names batch '" + batch
+                    + "', which this transaction has not opened; return what the push needs, and push after once");
+        } else if (staying.get().stream()
+                .anyMatch(earlier -> earlier instanceof QueueCommand.OpenBatch opened
+                        ? opened.batch().name().equals(batch)
+                        : hasMember(List.of(earlier), batch))) {
+            throw new IllegalStateException("once closes batch '" + batch
+                    + "' before the run's earlier commands for it are stored; close it after once");
+        }
     }
 
     /** Returns the batch that must exist for this command. */
-    static Optional<Label> neededBatch(QueueCommand command) {
+    private static Optional<Label> neededBatch(QueueCommand command) {
         if (command instanceof QueueCommand.Push push) {
             return push.options().batch();
         } else if (command instanceof QueueCommand.OpenBatch open) {

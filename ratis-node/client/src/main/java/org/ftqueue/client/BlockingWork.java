@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Implements {@link Worker#run(Duration)}. A shutdown hook leaves the signals to the program, which a signal handler would not. */
 final class BlockingWork {
-    private static final long LISTENER_MILLIS = 2_000;
+    /** Includes the 2 seconds in which the worker's relays move their last rows. */
+    private static final long LISTENER_MILLIS = 3_000;
 
     private BlockingWork() {}
 

@@ -73,7 +73,6 @@ import org.ftqueue.wire.queue.TransactionOps;
  * (it was not executed). The failure of a command is logged if its future is not read.
  */
 public final class FtqClient implements AutoCloseable {
-    private final PushesInsideOnce pushesInsideOnce = new PushesInsideOnce();
     private final Dispatcher dispatcher;
     private final Requests requests;
     private final WorkLoop.Maker loops;
@@ -101,8 +100,13 @@ public final class FtqClient implements AutoCloseable {
 
     // ---- with outcomes
 
-    /** Executes a command as the next request of the session. */
+    /**
+     * Executes a command as the next request of the session.
+     *
+     * @throws IllegalStateException for a push inside the function of once, as do all methods that push
+     */
     public CompletableFuture<Answer> submit(QueueCommand command) {
+        JobRun.refusePushInOnce(command);
         return requests.submit(command);
     }
 
@@ -309,13 +313,11 @@ public final class FtqClient implements AutoCloseable {
 
     /** Adds all items at the tail, or none; how many the queue holds now. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items) {
-        pushesInsideOnce.check();
         return call(PushOps.PUSH, new QueueCommand.Push(queue, items));
     }
 
     /** The same with options; {@link QueueCommand#STORED_BEFORE} if an item with this key was stored before. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items, PushOptions options) {
-        pushesInsideOnce.check();
         return call(PushOps.PUSH_WITH, new QueueCommand.Push(queue, items, options));
     }
 
@@ -429,7 +431,6 @@ public final class FtqClient implements AutoCloseable {
 
     /** As {@link #push(QueueRef, List, PushOptions)}, and returns the ids of the items. */
     public CompletableFuture<Pushed> pushForIds(QueueRef queue, List<byte[]> items, PushOptions options) {
-        pushesInsideOnce.check();
         return call(PushOps.PUSH_FOR_IDS, new QueueCommand.PushForIds(new QueueCommand.Push(queue, items, options)));
     }
 
@@ -438,7 +439,6 @@ public final class FtqClient implements AutoCloseable {
      * nothing. {@link JobCommand.RememberedPush} has the rules.
      */
     public CompletableFuture<PushedCall> pushRemembered(Lease lease, CallDigest digest, QueueCommand.Push push) {
-        pushesInsideOnce.check();
         return call(CallOps.PUSH_REMEMBERED, new JobCommand.RememberedPush(lease, digest, push));
     }
 

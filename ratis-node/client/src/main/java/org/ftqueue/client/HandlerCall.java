@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.ftqueue.api.QueueCommand;
 
 /** One call of a handler. It can be interrupted, and nothing that its thread does afterwards. */
 final class HandlerCall implements Runnable {
@@ -10,7 +11,7 @@ final class HandlerCall implements Runnable {
 
     private final WorkHandler handler;
     private final WorkItem item;
-    private final CompletableFuture<SplitRequest> ended = new CompletableFuture<>();
+    private final CompletableFuture<QueueCommand> ended = new CompletableFuture<>();
 
     /** Guarded by this; null unless the handler runs. */
     private Thread thread;
@@ -29,13 +30,13 @@ final class HandlerCall implements Runnable {
     }
 
     /** What acknowledges the item with its results, or what the handler threw. */
-    CompletableFuture<SplitRequest> ended() {
+    CompletableFuture<QueueCommand> ended() {
         return ended;
     }
 
     @Override
     public void run() {
-        SplitRequest acknowledgement = null;
+        QueueCommand acknowledgement = null;
         Throwable failure = null;
         begin();
         try {
@@ -60,9 +61,11 @@ final class HandlerCall implements Runnable {
         }
     }
 
-    private SplitRequest acknowledgement() {
+    private QueueCommand acknowledgement() {
         try {
-            return new SplitRequest(item, item.run().output().commands(), item::acknowledgement);
+            QueueCommand request = item.acknowledgement(item.run().output().commands());
+            MergedPushes.requireSendable(request);
+            return request;
         } catch (IllegalArgumentException tooLarge) {
             throw FailureText.withoutFrames(tooLarge);
         }

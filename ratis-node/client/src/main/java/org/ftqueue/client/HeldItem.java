@@ -3,10 +3,8 @@ package org.ftqueue.client;
 import static org.ftqueue.client.Answers.isRefused;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -27,7 +25,6 @@ import org.ftqueue.client.RunRules.Decision;
 import org.ftqueue.client.RunRules.Phase;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.TransactionOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,10 +66,10 @@ final class HeldItem {
         /** The hint of each missing right that the listener knows; an empty text for a lack of space. */
         final Set<String> reported = new HashSet<>();
 
-        SplitRequest request;
+        final QueueCommand request;
         Optional<Outcome.Rejected> refusal = Optional.empty();
 
-        Attempts(SplitRequest request, long runMillis) {
+        Attempts(QueueCommand request, long runMillis) {
             this.request = request;
             this.runMillis = runMillis;
         }
@@ -111,7 +108,7 @@ final class HeldItem {
     private Attempts attempts;
 
     /** Ends a pause of the state {@link State#WAITING}. */
-    private Runnable resume = this::sendAfterPause;
+    private Runnable resume = this::send;
 
     /** The handler has failed, and its work may go on in another process until the timeout. */
     private boolean mayStillRun;
@@ -123,7 +120,7 @@ final class HeldItem {
         this.take = take;
         this.cluster = loop.client().dispatcher().session().cluster();
         this.call = new HandlerCall(loop.handler(), item);
-        this.attempts = new Attempts(SplitRequest.of(item, new QueueCommand.Acknowledge(item.lease())), 0);
+        this.attempts = new Attempts(new QueueCommand.Acknowledge(item.lease()), 0);
         this.saves = new ItemSaves(loop, this, cluster);
     }
 
@@ -146,7 +143,7 @@ final class HeldItem {
         if (loop.options().sameGroup()) {
             item.passGroupOn();
         }
-        item.run().steps().heldBy(saves);
+        item.run().heldBy(saves, loop.options().untilEmpty());
         restartTimeout();
         var unused = call.ended().whenCompleteAsync(this::handled, thread);
         handlers.execute(call);
@@ -228,7 +225,7 @@ final class HeldItem {
     }
 
     /** Suspends the timeout for a checkpoint. If that has passed, ends the run and returns false. */
-    boolean beginSave(SplitRequest request) {
+    boolean beginSave(QueueCommand request) {
         if (overdue) {
             failed(new JobInterruptedError("the handler was interrupted"));
         } else {
@@ -237,7 +234,7 @@ final class HeldItem {
         return !overdue;
     }
 
-    private void beginAttempts(SplitRequest request) {
+    private void beginAttempts(QueueCommand request) {
         timer.cancel();
         attempts = new Attempts(
                 request,
@@ -297,7 +294,7 @@ final class HeldItem {
         leaveHandler(() -> giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, ""), why));
     }
 
-    private void handled(SplitRequest acknowledgement, @Nullable Throwable thrown) {
+    private void handled(QueueCommand acknowledgement, @Nullable Throwable thrown) {
         leaveHandler(thrown == null ? () -> succeeded(acknowledgement) : () -> failed(thrown));
     }
 
@@ -314,7 +311,7 @@ final class HeldItem {
 
     // ---- deciding
 
-    private void succeeded(SplitRequest acknowledgement) {
+    private void succeeded(QueueCommand acknowledgement) {
         beginAttempts(acknowledgement);
         decide(RunEvent.DONE, loop.phase());
     }
@@ -329,13 +326,9 @@ final class HeldItem {
 
     /** Handles the refusal of an acknowledgement or a checkpoint, unless it says that the lease is lost. */
     void refused(Outcome.Rejected refusal) {
-        if (attempts.request.splitAt(refusal)) {
-            send();
-            return;
-        }
         boolean first = attempts.refusal.isEmpty();
         attempts.refusal = Optional.of(refusal);
-        decide(RunEvent.of(refusal, attempts.request.current(), !handled, isInGroup()));
+        decide(RunEvent.of(refusal, attempts.request, !handled, isInGroup()));
         if (first && state == State.WAITING) {
             extend();
         }
@@ -402,65 +395,29 @@ final class HeldItem {
     // ---- acknowledging and waiting
 
     private void acknowledge() {
-        if (attempts.request.isPart()) {
-            send();
-        } else {
-            inItsTurn(() -> loop.acknowledge(attempts.request.current(), cluster, this::acknowledged));
-        }
+        inItsTurn(() -> loop.acknowledge(attempts.request, cluster, this::acknowledged));
     }
 
     private void send() {
         if (handled) {
-            inItsTurn(() ->
-                    loop.whenAnswered(loop.requests().send(attempts.request.current(), cluster), this::acknowledged));
+            inItsTurn(() -> loop.whenAnswered(loop.requests().send(attempts.request, cluster), this::acknowledged));
         } else {
             saves.send(attempts.request);
         }
     }
 
-    private void sendAfterPause() {
-        attempts.request.rejoin();
-        send();
-    }
-
-    /** Goes on with an acknowledgement or a checkpoint of which some calls of once are stored. */
-    void partStored() {
-        restartPauses();
-        attempts.request.partStored();
-        send();
-    }
-
-    /** The cluster checks rights before serials, so it would go on refusing a call that an operator has sent or dropped. */
-    private void askForRepairs(SplitRequest request) {
-        List<Long> serials = request.serials();
-        if (!serials.isEmpty()) {
-            var unused = loop.client()
-                    .read(new QueueCommand.Query.Sent(serials))
-                    .thenAcceptAsync(
-                            answer -> {
-                                if (answer.outcome() instanceof Outcome.Applied applied) {
-                                    request.note(serials, TransactionOps.SENT.decodeReply(applied.reply()));
-                                }
-                            },
-                            thread);
-        }
-    }
-
     private void inItsTurn(Runnable send) {
         state = State.SETTLING;
-        loop.waiting().refusalAhead(item, attempts.request.current()).ifPresentOrElse(this::refused, send);
+        loop.waiting().refusalAhead(item, attempts.request).ifPresentOrElse(this::refused, send);
     }
 
     private void acknowledged(Outcome outcome) {
-        QueueCommand request = attempts.request.current();
-        if (outcome instanceof Outcome.Applied && attempts.request.isPart()) {
-            partStored();
-        } else if (outcome instanceof Outcome.Applied applied) {
-            if (KeptResults.wasDropped(request, applied.reply())) {
+        if (outcome instanceof Outcome.Applied applied) {
+            if (KeptResults.wasDropped(attempts.request, applied.reply())) {
                 loop.resultNotKept(item, KeptResults.DROPPED);
             }
             loop.succeeded(item, take);
-            end(listener -> listener.done(item), () -> {});
+            end(listener -> listener.done(item));
         } else if (!(outcome instanceof Outcome.Rejected refusal)) {
             interrupted(FailureText.withoutFrames(Answers.failure(new Answer(Optional.empty(), outcome))));
         } else if (refusal.reason() == Reason.LEASE_LOST) {
@@ -488,12 +445,11 @@ final class HeldItem {
             }
         }
         attempts.waitedMillis += millis;
-        askForRepairs(attempts.request);
         if (handled) {
             loop.waiting().add(item, attempts.request, refusal, this::becameFirst);
-            waitWithoutSlot(this::sendAfterPause, millis);
+            waitWithoutSlot(this::send, millis);
         } else {
-            timer = thread.schedule(millis, this::sendAfterPause);
+            timer = thread.schedule(millis, this::send);
         }
     }
 
@@ -512,16 +468,12 @@ final class HeldItem {
         loop.waitingChanged();
     }
 
-    private void becameFirst() {
-        restartPauses();
-        retryNow();
-    }
-
     /** A target that has accepted a result may soon accept the next. */
-    private void restartPauses() {
+    private void becameFirst() {
         if (!loop.isStopped()) {
             attempts.waitedMillis = 0;
         }
+        retryNow();
     }
 
     private void retryNow() {
@@ -591,8 +543,7 @@ final class HeldItem {
                 && (why.equals(STOP) || loop.isStopped())
                 && back.equals(WorkRequests.untouched(lease()));
         loop.whenAnswered(
-                saves.pushCommitted(LastPushes.Job.HELD)
-                        .thenCompose(sent -> handsOver
+                (handsOver
                                 ? loop.requests().handOver(item, cluster)
                                 : loop.requests().giveBack(back, cluster))
                         .thenCompose(returned -> loop.requests()
@@ -600,7 +551,7 @@ final class HeldItem {
                                 .thenApply(noted -> returned)),
                 returned -> returned.how()
                         .ifPresentOrElse(
-                                how -> endUndone(listener -> report(listener, back, how, returned, why)),
+                                how -> end(listener -> report(listener, back, how, returned, why)),
                                 () -> tooLate(why, returned.cancelled())));
     }
 
@@ -635,7 +586,7 @@ final class HeldItem {
                         .thenApplyAsync(answer -> deadLettersOfThisDelivery(answer.outcome()), thread)
                         .thenCompose(
                                 queue -> loop.requests().noteHold(item, queue).thenApply(noted -> queue)),
-                queue -> endUndone(
+                queue -> end(
                         queue.isPresent()
                                 ? listener -> listener.dead(item, why, queue)
                                 : listener -> listener.lost(item)));
@@ -652,35 +603,18 @@ final class HeldItem {
     }
 
     private void endWithoutLease(boolean cancelled) {
-        if (cancelled) {
-            end(listener -> listener.cancelled(item), () -> pushCommitted(LastPushes.Job.CANCELLED));
-        } else {
-            endUndone(listener -> listener.lost(item));
-        }
+        end(cancelled ? listener -> listener.cancelled(item) : listener -> listener.lost(item));
     }
 
-    private void endUndone(Consumer<WorkListener> event) {
-        end(event, () -> pushCommitted(LastPushes.Job.LEFT));
-    }
-
-    private void pushCommitted(LastPushes.Job job) {
-        CompletableFuture<Void> sent =
-                saves.pushCommitted(job).thenRun(item.run().ofHooks()::reportUnsent);
-        if (!sent.isDone()) {
-            loop.endAfter(sent);
-        }
-    }
-
-    private void end(Consumer<WorkListener> event, Runnable lastPushes) {
+    private void end(Consumer<WorkListener> event) {
         state = State.ENDED;
         saves.progress().close();
         extension.cancel();
         loop.tell(event);
         if (handled) {
-            lastPushes.run();
             loop.settled(this);
         } else {
-            afterHandler = lastPushes;
+            afterHandler = () -> {};
         }
     }
 

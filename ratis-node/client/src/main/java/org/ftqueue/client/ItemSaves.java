@@ -2,8 +2,6 @@ package org.ftqueue.client;
 
 import static org.ftqueue.client.Answers.isRefused;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Progress;
@@ -22,18 +20,8 @@ final class ItemSaves implements JobSteps.Holder {
     /** The handler waits for it unless it is done. */
     private CompletableFuture<Void> waiting = CompletableFuture.completedFuture(null);
 
-    /** The entries of the saves that are owed or certainly not stored, once {@link #inFlight} is done. */
-    private final List<PendingOutput.Entry> notSaved = new ArrayList<>();
-
-    /** So many of them, from the first, are in the last request. */
-    private int inRequest;
-
-    private CompletableFuture<Void> inFlight = CompletableFuture.completedFuture(null);
     private String name = "";
     private boolean advanced;
-    /** The handler has heard of each save that the cluster may have stored. */
-    private boolean knowsSerials = true;
-
     private boolean ended;
 
     ItemSaves(WorkLoop loop, HeldItem held, int cluster) {
@@ -46,14 +34,11 @@ final class ItemSaves implements JobSteps.Holder {
 
     @Override
     public CompletableFuture<Void> save(JobSteps.Save save) {
-        thread.execute(() -> notSaved.addAll(save.entries()));
-        SplitRequest request = SplitRequest.of(held.item(), save.request());
         return unlessEnded(() -> {
-            if (held.beginSave(request)) {
+            if (held.beginSave(save.request())) {
                 name = save.name();
-                inRequest = save.entries().size();
                 waiting = new CompletableFuture<>();
-                send(request);
+                send(save.request());
             }
         });
     }
@@ -133,50 +118,21 @@ final class ItemSaves implements JobSteps.Holder {
     }
 
     /** Sends the waiting checkpoint, also after a refusal. Its lease stays valid, so a second execution would repeat its pushes. */
-    void send(SplitRequest split) {
+    void send(QueueCommand request) {
         if (!ended) {
-            QueueCommand request = split.current();
-            boolean part = split.isPart();
-            inFlight = (request instanceof QueueCommand.Transaction && !part
+            var unused = (request instanceof QueueCommand.Transaction
                             ? loop.requests().sendAtMostOnce(request, cluster)
                             : loop.requests().send(request, cluster))
-                    .thenAccept(outcome -> answered(outcome, part))
+                    .thenAccept(this::answered)
                     .exceptionally(loop::broken);
         }
     }
 
-    /** Sends the pushes of the effects that the run has committed, since a later run may not reach them. After the run's end. */
-    CompletableFuture<Void> pushCommitted(LastPushes.Job job) {
-        PendingOutput output = held.item().run().output();
-        if (notSaved.stream().noneMatch(PendingOutput.Entry::isCommitted)
-                && output.entries(PendingOutput.Entry::isCommitted).isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        inFlight = inFlight.thenCompose(answered -> {
-            synchronized (output) {
-                notSaved.addAll(output.entries(PendingOutput.Entry::isCommitted));
-                output.remove(PendingOutput.Entry::isCommitted);
-            }
-            notSaved.removeIf(entry -> !entry.isCommitted());
-            LastPushes.Refusals refusals =
-                    (lost, answer) -> loop.log(() -> LoggedWork.notPushed(held.item(), lost, Answers.failure(answer)));
-            return new LastPushes(loop.requests(), refusals, held.item(), cluster, job, notSaved).send(knowsSerials);
-        });
-        return inFlight;
-    }
-
-    private void answered(Outcome outcome, boolean part) {
-        if (!part && !(outcome instanceof Outcome.Rejected)) {
-            boolean applied = outcome instanceof Outcome.Applied;
-            notSaved.subList(0, inRequest).removeIf(entry -> applied || !entry.isOwed());
-            knowsSerials &= applied && !ended;
-        }
+    private void answered(Outcome outcome) {
         if (ended) {
             return;
         }
-        if (outcome instanceof Outcome.Applied && part) {
-            held.partStored();
-        } else if (outcome instanceof Outcome.Applied) {
+        if (outcome instanceof Outcome.Applied) {
             advanced = true;
             loop.loneRuns().endTurn(held);
             held.restartTimeout();

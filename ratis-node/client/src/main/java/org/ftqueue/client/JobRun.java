@@ -1,29 +1,27 @@
 package org.ftqueue.client;
 
-import java.time.Instant;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.ftqueue.api.Checkpoints;
-import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.OutcomeUnknownException;
+import org.ftqueue.api.PushedCall;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.SentReport;
-import org.ftqueue.env.Randomness;
-import org.ftqueue.wire.OneLine;
+import org.ftqueue.api.UnavailableException;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
@@ -32,63 +30,34 @@ import org.jspecify.annotations.Nullable;
  * the run may go on; {@code HeldItem} has the states of its lease. For FTQueue's own libraries, not for applications. Thread-safe.
  */
 public final class JobRun {
-    /** Serials stay exact in the JSON of every language. */
-    private static final int SERIAL_BITS = 52;
-
     private static final ClientLog LOG = new ClientLog("org.ftqueue.client.Worker");
-    private static final int MOST_NAMED = 100;
     private static final long POLL_MILLIS = 20;
     private static final int POLLS_UNTIL_WARNING = 500;
-    private static volatile Consumer<WorkItem> atStart = item -> {};
+
+    /** The part whose function runs on this thread. */
+    private static final ThreadLocal<Part> WRITING = new ThreadLocal<>();
 
     private final WorkItem item;
     private final JobStates states;
     private final PendingOutput output = new PendingOutput();
     private final JobSteps steps;
-    private final HookPushes ofHooks;
+    private final JobCalls calls;
     /** Held while a part is open. */
     private final ReentrantLock effects = new ReentrantLock(true);
 
-    /** By their identities, and by the serials of the commands that they replay. */
+    /** By their identities. */
     private final Map<Object, PendingOutput.Scope> keptParts = new HashMap<>();
 
-    /** The names of earlier effects whose pushes only a further call can send. */
-    private final Map<Object, String> awaitingCall = new LinkedHashMap<>();
-
-    private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
     /** What each further checkpoint, step and effect throws. */
     private final AtomicReference<@Nullable Throwable> ending = new AtomicReference<>();
 
     private volatile boolean interrupted;
     private volatile boolean keepsJob;
+    private volatile boolean untilEmpty;
     private volatile RunPolicy policy = RunPolicy.OF_A_WORKER;
     private volatile @Nullable Part open;
     private volatile BooleanSupplier inFrameworkTransaction = () -> false;
-    /** 0 until the run needs one. */
-    private long lastSerial;
-
     private int skipped;
-
-    /**
-     * What a handler adds to its acknowledgement: pushes and the commands of batches, in their order, and a result.
-     *
-     * @param serial by which the item or the cluster remembers that these commands are stored; 0 without commands
-     */
-    public record Output(List<QueueCommand> commands, Optional<byte[]> result, long serial) {
-        /** Returns the commands after their {@link SendOnce}. */
-        public List<QueueCommand> guarded(boolean late) {
-            return Stream.concat(Stream.of(new SendOnce(serial, commands.size(), late)), commands.stream())
-                    .toList();
-        }
-    }
-
-    /**
-     * The output of an effect, in two parts.
-     *
-     * @param replayed for a later call of the same effect
-     * @param owed must reach the cluster whether or not there is such a call
-     */
-    public record Split(Output replayed, Optional<Output> owed) {}
 
     /**
      * What the gate of {@link WorkItem#passResultsThrough} gets.
@@ -106,25 +75,12 @@ public final class JobRun {
         this.item = item;
         this.states = new JobStates(client);
         this.steps = new JobSteps(item, output, delivered);
-        this.ofHooks = new HookPushes(item);
+        this.calls = new JobCalls(item, client);
     }
 
     /** Returns the run that has this item. */
     public static JobRun of(WorkItem item) {
         return item.run();
-    }
-
-    /** Sets what all workers outside a test kit call before each handler, on its thread. */
-    public static void beginEachWith(Consumer<WorkItem> action) {
-        atStart = action;
-    }
-
-    static WorkHandler afterItsBeginning(WorkHandler handler) {
-        return item -> {
-            atStart.accept(item);
-            handler.handle(item);
-            item.run().warnOfUncalled();
-        };
     }
 
     /** Returns a reader that outlasts this run. */
@@ -140,18 +96,24 @@ public final class JobRun {
         return steps;
     }
 
-    HookPushes ofHooks() {
-        return ofHooks;
+    JobCalls calls() {
+        return calls;
+    }
+
+    /** To be called before the handler starts. */
+    void heldBy(JobSteps.Holder worker, boolean endsWhenEmpty) {
+        steps.heldBy(worker);
+        untilEmpty = endsWhenEmpty;
+    }
+
+    /** Returns whether the worker ends when its queues are empty, and so would miss a job that is still in the outbox. */
+    public boolean endsWhenEmpty() {
+        return untilEmpty;
     }
 
     /** Returns false in a sequencer group, where idempotency keys repeat. */
     public boolean hasReliableKey() {
         return item.takenAt().isPresent();
-    }
-
-    /** Returns when this run began, in milliseconds since 1970 by the cluster's clock; 0 without a {@link #hasReliableKey reliable key}. */
-    public long takenMillis() {
-        return item.takenAt().map(Instant::toEpochMilli).orElse(0L);
     }
 
     /** Returns false if it is certain that the job has not run before, also not before a restore of this cluster. */
@@ -185,7 +147,7 @@ public final class JobRun {
     synchronized void restart(RunPolicy next) {
         policy = next;
         keptParts.clear();
-        attachments.clear();
+        calls.forgetWith(() -> {});
         output.begin();
         steps.forgetNames();
     }
@@ -235,6 +197,60 @@ public final class JobRun {
                     "item " + item.id() + " has skipped " + skipped
                             + " of its calls of once, whose effects had committed before");
         }
+        if (calls.skipped() > 0) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "item " + item.id() + " has skipped " + calls.skipped()
+                            + " of its pushes, which an earlier run had stored");
+        }
+    }
+
+    // ---- pushes
+
+    /**
+     * Stores a push at once, unless an earlier run of the job has made an equal call. Blocks, and throws the client's exceptions.
+     *
+     * @param call decides which calls are equal, apart from its due time
+     * @param sent the same with what a library adds, such as a trace context
+     */
+    public PushedCall pushRemembered(QueueCommand.Push call, QueueCommand.Push sent) {
+        return calls.push("", call, sent);
+    }
+
+    /**
+     * Writes a push or a command for a batch to the outbox, if this thread is in the transaction of a once. Returns false otherwise.
+     * Blocks, and throws as {@link WorkItem#push(QueueCommand.Push)}.
+     */
+    public boolean pushInOnce(QueueCommand command) {
+        Part part = open;
+        return part != null && part.isCurrent.getAsBoolean() && writeRow(command);
+    }
+
+    /** As {@link #pushInOnce}, also from inside a further transaction. */
+    boolean writeRow(QueueCommand command) {
+        Part part = open;
+        return part != null && output.isRecording(output.scope()) && part.write(command);
+    }
+
+    /** Throws {@link IllegalStateException} if the command pushes, and this thread runs the function of a once. */
+    static void refusePushInOnce(QueueCommand command) {
+        if (WRITING.get() != null
+                && QueueOps.steps(command).stream()
+                        .map(QueueOps::unwrapped)
+                        .anyMatch(QueueCommand.Push.class::isInstance)) {
+            throw new IllegalStateException("a push through the client inside once would stay after a rollback, and a"
+                    + " retry would repeat it; call item.push, or push after once");
+        }
+    }
+
+    /** Returns the JSON text of a checkpoint of FTQueue's own; empty if it is not stored. */
+    public Optional<String> reserved(String name) {
+        return Optional.ofNullable(steps.storedValue(name));
+    }
+
+    /** Stores a checkpoint of FTQueue's own together with these commands. Blocks and throws as {@link WorkItem#checkpoint}. */
+    public void storeReserved(String name, String json, List<QueueCommand> commands) {
+        steps.saveReserved(name, json, commands);
     }
 
     // ---- effects
@@ -248,67 +264,14 @@ public final class JobRun {
         return inFrameworkTransaction.getAsBoolean();
     }
 
-    boolean hasEffectOnThisThread() {
-        return effects.isHeldByCurrentThread();
-    }
-
     boolean hasEffectRunning() {
         return effects.isLocked();
-    }
-
-    /** Returns the state of this type that another module keeps for the run. Thread-safe. */
-    public <T> T attachment(Class<T> type, Supplier<T> first) {
-        return type.cast(attachments.computeIfAbsent(type, absent -> first.get()));
-    }
-
-    /** Adds what an earlier run owes. Blocks while the owed commands fill more than one request, and throws as a checkpoint. */
-    public void adopt(Output owed) {
-        output.adopt(owed.guarded(true));
-        steps.boundOwed(owed.guarded(true));
-    }
-
-    /** Adds what has committed during this run: in an overlapping run, or with a lost answer. Blocks and throws as {@link #adopt}. */
-    public void adoptLate(Output owed) {
-        output.adoptLate(owed.guarded(true));
-        steps.boundOwed(owed.guarded(true));
-    }
-
-    /** Notes the output in the own row of an earlier effect. {@code identity} is as for {@link #record}, or the serial. */
-    public void expectCall(Object identity, String name, Output stored) {
-        if (stored.commands().stream().anyMatch(QueueCommand.Push.class::isInstance)
-                && !steps.sentSerials().contains(stored.serial())) {
-            synchronized (this) {
-                awaitingCall.put(identity, name);
-            }
-        }
-    }
-
-    private synchronized void warnOfUncalled() {
-        awaitingCall.keySet().removeIf(keptParts::containsKey);
-        if (!awaitingCall.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "job " + item.idempotencyKey() + " may end without the pushes of " + awaitingCall.size()
-                            + " earlier calls of once from before level 7, which it has not made again; push those that are missing: "
-                            + awaitingCall.values().stream()
-                                    .limit(MOST_NAMED)
-                                    .map(OneLine::of)
-                                    .collect(Collectors.joining(", ")));
-        }
-    }
-
-    /** Runs may overlap, and jobs may share an output, so each run begins at a random number. */
-    private synchronized long nextSerial() {
-        if (lastSerial == 0) {
-            lastSerial = Randomness.system().bits64() >>> (Long.SIZE - SERIAL_BITS);
-        }
-        return ++lastSerial;
     }
 
     /**
      * Begins to record what this thread and its helpers add to the item. Waits for the part of another thread. Returns empty inside a part.
      *
-     * @param identity equal for parts that do the same work
+     * @param identity equal for parts that do the same work, with the same text in each run
      * @param gated whether the gate of {@link WorkItem#passResultsThrough} still applies
      * @throws JobInterruptedError if the worker has interrupted the handler, or the run has ended
      */
@@ -379,19 +342,24 @@ public final class JobRun {
         return part != null && !part.gated && output.isRecording(output.scope());
     }
 
-    /** A recording. Closing it drops its output, unless {@link #keep} was called. Confined to the thread that has begun it. */
+    /**
+     * One call of once. Its pushes go to the outbox between {@link #beginWrites} and {@link #endWrites}; later ones of its thread come
+     * from the hooks of its transaction. Confined to the thread that has begun it, but for the writes of its helpers.
+     */
     public final class Part implements AutoCloseable {
         private final Object identity;
         private final boolean gated;
         private final PendingOutput.@Nullable Scope keptIn;
         private final PendingOutput.Mark before;
-        private Output replayed = new Output(List.of(), Optional.empty(), 0);
-        private List<QueueCommand> owed = List.of();
-        private boolean called;
-        private boolean kept;
 
-        /** What this thread adds from this entry on, until the part is closed, comes from the hooks of its commit. */
+        /** Guards the rest, and the connection. No monitor, since a virtual thread waits for the database with it. */
+        private final ReentrantLock writing = new ReentrantLock();
+
+        private final Set<Label> openBatches = new HashSet<>();
+        private @Nullable Consumer<QueueCommand> outbox;
+        private volatile BooleanSupplier isCurrent = () -> false;
         private long firstOfHooks = Long.MAX_VALUE;
+        private boolean kept;
 
         private Part(Object identity, boolean gated, PendingOutput.@Nullable Scope keptIn, PendingOutput.Mark before) {
             this.identity = identity;
@@ -410,103 +378,124 @@ public final class JobRun {
             return keptIn != null && keptIn.hasFailed();
         }
 
-        /** Returns an action that drops what this thread adds from now on. */
-        public Runnable savepoint() {
-            return output.savepoint();
-        }
-
-        /** Returns what was added, for a replay. Throws {@link IllegalArgumentException} if no acknowledgement can carry it. */
-        public Output output() {
-            return split(false, false).replayed();
-        }
-
         /**
-         * Returns what was added; once for each part. Throws {@link IllegalArgumentException} if no request can carry it.
+         * Notes that the function begins.
          *
-         * @param owes whether the cluster knows {@link SendOnce}
-         * @param shared whether other jobs replay the commands too
+         * @param rows inserts a command in the function's transaction
+         * @param inTransaction whether that is the innermost transaction of the calling thread
          */
-        public Split split(boolean owes, boolean shared) {
-            called = true;
-            firstOfHooks = output.nextNumber();
-            List<QueueCommand> recorded = MergedPushes.of(output.takeRecorded());
-            List<QueueCommand> staying = recorded.isEmpty() ? List.of() : output.commandsBesideRecording();
-            // Such a close must wait for members that only a run can send.
-            Map<Boolean, List<QueueCommand>> byWaiting = recorded.stream()
-                    .collect(Collectors.partitioningBy(command -> BatchOrder.closesEarly(command, staying)));
-            List<QueueCommand> waiting = byWaiting.getOrDefault(true, List.of());
-            List<QueueCommand> free = BatchOrder.withTheirOpens(byWaiting.getOrDefault(false, List.of()), staying);
-            if (!owes || free.isEmpty() || (shared && !waiting.isEmpty()) || !fitsWithGuard(free)) {
-                replayed = forReplay(recorded, staying);
-                return new Split(replayed, Optional.empty());
-            }
-            replayed = forReplay(waiting, List.of());
-            // A sweep does not know the item's trace.
-            List<QueueCommand> traced =
-                    QueueOps.steps(TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(free)));
-            Output debt = new Output(
-                    traced.equals(free) || fitsWithGuard(traced) ? traced : free,
-                    Optional.empty(),
-                    states.nextSerial());
-            owed = debt.guarded(false);
-            return new Split(
-                    shared ? new Output(recorded, replayed.result(), nextSerial()) : replayed, Optional.of(debt));
+        public void beginWrites(Consumer<QueueCommand> rows, BooleanSupplier inTransaction) {
+            outbox = rows;
+            isCurrent = inTransaction;
+            WRITING.set(this);
         }
 
-        private boolean fitsWithGuard(List<QueueCommand> commands) {
-            return MergedPushes.countFitting(List.of(new Output(commands, Optional.empty(), 1).guarded(false))) == 1;
-        }
-
-        private Output forReplay(List<QueueCommand> commands, List<QueueCommand> earlier) {
-            MergedPushes.requireSendable(item.acknowledgement(
-                    Stream.concat(earlier.stream(), commands.stream()).toList()));
-            return new Output(commands, output.resultSince(before), commands.isEmpty() ? 0 : nextSerial());
-        }
-
-        /** Adds the output of an earlier run, without the commands if a checkpoint has stored them. */
-        public void replay(Output stored) {
-            stored.result().ifPresent(output::setResult);
-            if (!stored.commands().isEmpty() && !steps.sentSerials().contains(stored.serial())) {
-                replayed = stored;
+        /** Notes that the transaction takes no more rows. Waits for the INSERT of a helper. May be repeated. */
+        public void endWrites() {
+            writing.lock();
+            try {
+                if (outbox != null) {
+                    outbox = null;
+                    WRITING.remove();
+                    firstOfHooks = output.nextNumber();
+                }
+            } finally {
+                writing.unlock();
             }
         }
 
-        /** Ends the recording, and leaves its output with the item. The listeners of its commit may begin another. */
+        private boolean write(QueueCommand command) {
+            writing.lock();
+            try {
+                if (outbox == null) {
+                    return false;
+                }
+                BatchOrder.requireInOnce(command, openBatches, output::commands);
+                outbox.accept(
+                        command instanceof QueueCommand.Push push
+                                ? TraceContext.passOn(item.attributes(), push)
+                                : command);
+                if (command instanceof QueueCommand.OpenBatch opened) {
+                    openBatches.add(opened.batch().name());
+                } else if (command instanceof QueueCommand.CloseBatch closed) {
+                    openBatches.remove(closed.name());
+                }
+                output.noteRecorded();
+                return true;
+            } finally {
+                writing.unlock();
+            }
+        }
+
+        /** Returns the result that the function has set. */
+        public Optional<byte[]> result() {
+            return output.resultSince(before);
+        }
+
+        /** Sets the result that the function has set in an earlier run. */
+        public void restoreResult(byte[] stored) {
+            output.setResult(stored);
+        }
+
+        /** Lets {@link #close} send these commands as it sends those of hooks, and before them. For a test kit. */
+        public void sendAtClose(List<QueueCommand> committed) {
+            output.insertBefore(firstOfHooks, committed);
+        }
+
+        /** Notes the commit. Its listeners may begin another part. */
         public void keep() {
+            endWrites();
             synchronized (JobRun.this) {
                 keptParts.put(identity, before.scope());
-                if (replayed.serial() != 0) {
-                    keptParts.put(replayed.serial(), before.scope());
-                }
-                skipped += called ? 0 : 1;
-                owed = isRepeated() ? owed : policy.owedBy(identity, owed);
-                output.bind(before, List.of(new Output(owed, Optional.empty(), 0), replayed));
+                skipped += firstOfHooks == Long.MAX_VALUE ? 1 : 0;
             }
             kept = true;
             end();
         }
 
-        /** Blocks and throws as {@link #adopt}. */
+        /** Drops the result unless {@link #keep} was called, and sends the pushes of hooks. Blocks, also during an outage. */
         @Override
         public void close() {
             if (!kept) {
-                // The split has taken the effect's own commands, and the commit may have happened.
-                if (output.reset(before) && called) {
-                    ofHooks.reportLoss();
-                }
+                endWrites();
                 end();
-                return;
             }
-            // In the order in which keep takes the two monitors.
-            synchronized (JobRun.this) {
-                output.commitSince(firstOfHooks, () -> ofHooks.add(nextSerial()));
+            Thread thread = Thread.currentThread();
+            for (PendingOutput.Entry entry : output.entries(
+                    each -> each.number() >= firstOfHooks && each.author().equals(thread))) {
+                if (!sendOfHook(entry.command())) {
+                    return;
+                }
+                output.remove(each -> each.number() == entry.number());
             }
-            if (!owed.isEmpty()) {
-                steps.boundOwed(owed);
+        }
+
+        /** Returns false at a refusal. A retry skips the hook, so its push then waits with the run's output. */
+        private boolean sendOfHook(QueueCommand command) {
+            while (true) {
+                try {
+                    if (command instanceof QueueCommand.Push push) {
+                        calls.push(identity.toString(), push, TraceContext.passOn(item.attributes(), push));
+                    } else {
+                        states.execute(command);
+                    }
+                    return true;
+                } catch (RejectedException refused) {
+                    ClientLog.warn(
+                            "a push after the commit of once is refused, so it goes with the next checkpoint or the"
+                                    + " acknowledgement of item " + item.id() + ": " + refused.getMessage());
+                    return false;
+                } catch (UnavailableException | OutcomeUnknownException outage) {
+                    if (interrupted || states.isClosed()) {
+                        throw outage;
+                    }
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+                }
             }
         }
 
         private void end() {
+            output.endRecording(before, kept);
             open = null;
             effects.unlock();
         }

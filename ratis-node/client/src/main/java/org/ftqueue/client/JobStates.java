@@ -9,14 +9,15 @@ import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.SentReport;
-import org.ftqueue.client.ClientSerials.Seen;
+import org.ftqueue.client.ClientAttachments.Seen;
 import org.ftqueue.env.Clock;
+import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.queue.TransactionOps;
 
-/**
- * Asks the cluster about jobs and their owed pushes, and sends those. For FTQueue's own libraries, not for applications. Thread-safe.
- */
+/** Asks the cluster about its jobs and its identity. For FTQueue's own libraries, not for applications. Thread-safe. */
 public final class JobStates {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -38,7 +39,7 @@ public final class JobStates {
 
     /** Returns the state of this type that another module keeps for the client. */
     public <T> T attachment(Class<T> type, Supplier<T> first) {
-        return type.cast(shared().attachments.computeIfAbsent(type, absent -> first.get()));
+        return type.cast(shared().byType.computeIfAbsent(type, absent -> first.get()));
     }
 
     /** Asks which of up to 1,000 serials are sent. Blocks, and throws the client's exceptions. */
@@ -65,25 +66,35 @@ public final class JobStates {
         return seen.report();
     }
 
+    /** Returns the {@link SentReport#setId} of a {@link #recentReport}; 0 in a sequencer group, which has none. */
+    public long setId() {
+        try {
+            return recentReport().setId();
+        } catch (RejectedException e) {
+            if (e.reason() != Reason.NOT_YET) {
+                throw e;
+            }
+            return 0;
+        }
+    }
+
     /** As {@link #recentReport}, and gives the cluster's set an id if it has none. */
     public SentReport namedReport() {
         SentReport known = recentReport();
         if (known.setId() != 0) {
             return known;
         }
-        Answers.applied(
-                client.submit(new SendOnce(ClientSerials.random(), 0, false)).join());
+        execute(new SendOnce(1 + (Randomness.system().bits64() >>> 2), 0, false));
         return remember(askForReport().join());
     }
 
-    /** Sends what a job owes; {@code late} as in {@link SendOnce}. Blocks, and throws the client's exceptions. */
-    public void send(JobRun.Output owed, boolean late) {
-        Answers.applied(
-                client.submit(new QueueCommand.Transaction(owed.guarded(late))).join());
+    /** Executes a command. Blocks, and throws the client's exceptions. */
+    public void execute(QueueCommand command) {
+        Answers.applied(client.submit(command).join());
     }
 
-    long nextSerial() {
-        return shared().nextSerial();
+    Requests client() {
+        return client;
     }
 
     private CompletableFuture<Answer> askForReport() {
@@ -100,7 +111,7 @@ public final class JobStates {
         return TransactionOps.SENT.decodeReply(Answers.applied(answer).reply());
     }
 
-    private ClientSerials shared() {
+    private ClientAttachments shared() {
         return client.dispatcher().session().ofJobs();
     }
 }

@@ -12,10 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.ftqueue.api.Checkpoints;
-import org.ftqueue.api.Envelope;
 import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueueCommand;
@@ -45,8 +42,8 @@ final class JobSteps {
         void report(Progress progress);
     }
 
-    /** The request that stores the checkpoint with this name, and the entries of the output that it carries. */
-    record Save(String name, QueueCommand request, List<Entry> entries) {}
+    /** The request that stores the checkpoint with this name. */
+    record Save(String name, QueueCommand request) {}
 
     /** Bounds the wait of a stop for the steps of other threads, since one of them may wait for this thread. */
     private static final long LONGEST_PAUSE_SECONDS = 10;
@@ -60,11 +57,6 @@ final class JobSteps {
     private final Set<String> stepNames = ConcurrentHashMap.newKeySet();
     private final Set<String> checkpointNames = ConcurrentHashMap.newKeySet();
     private final ReentrantLock saving = new ReentrantLock();
-
-    /** At least the size of the owed entries. Guarded by {@link #saving}. */
-    private long owedBytes;
-
-    private int owedOperations;
 
     private volatile @Nullable Holder holder;
 
@@ -95,11 +87,8 @@ final class JobSteps {
         }
     }
 
-    SentSerials sentSerials() {
-        return new SentSerials(Objects.requireNonNullElse(storedValue(SentSerials.NAME), "[]"));
-    }
-
-    private @Nullable String storedValue(String name) {
+    @Nullable
+    String storedValue(String name) {
         synchronized (stored) {
             return stored.get(name);
         }
@@ -189,107 +178,55 @@ final class JobSteps {
     private void save(List<Checkpoint> checkpoints, Predicate<Scope> owners) {
         saving.lock();
         try {
-            Save save = makingSpace(() -> takeRequest(checkpoints, owners));
-            await(holder().save(save));
-            synchronized (stored) {
-                for (QueueCommand step : QueueOps.steps(save.request())) {
-                    if (step instanceof Checkpoint value) {
-                        stored.put(value.name(), value.json());
-                    }
-                }
-            }
+            item.run().calls().forgetWith(() -> store(takeRequest(checkpoints, owners)));
         } finally {
             saving.unlock();
         }
     }
 
-    /** Builds a request. While that throws {@link IllegalArgumentException} for its size, sends owed entries ahead of it. */
-    private Save makingSpace(Supplier<Save> request) {
-        while (true) {
-            try {
-                return request.get();
-            } catch (IllegalArgumentException tooLarge) {
-                if (!sendOwed(true)) {
-                    throw tooLarge;
-                }
-            }
-        }
-    }
-
-    /** Notes new owed commands, and sends the oldest if they fill a request. So a run holds little more than one. */
-    void boundOwed(List<QueueCommand> added) {
+    /** Stores a reserved checkpoint with these commands, and none of the output. */
+    void saveReserved(String name, String json, List<QueueCommand> commands) {
         saving.lock();
         try {
-            count(added);
-            if (owedOperations >= QueueCommand.Transaction.MAX_OPERATIONS || owedBytes > Envelope.MAX_COMMAND_BYTES) {
-                sendOwed(false);
-                owedOperations = 0;
-                owedBytes = 0;
-                count(Entry.commandsOf(output.entries(Entry::isOwed)));
-            }
+            store(request(List.of(new Checkpoint(item.lease(), name, json)), commands));
         } finally {
             saving.unlock();
         }
     }
 
-    private void count(List<QueueCommand> owed) {
-        owedOperations += owed.size();
-        owedBytes += MergedPushes.bytesOf(owed);
-    }
-
-    /** Sends one request of owed entries, and returns false if there was none to send. Its checkpoint gives it the rights of a running job. */
-    private boolean sendOwed(boolean alsoIfAllFit) {
-        saving.lock();
-        try {
-            List<Entry> owed = output.entries(Entry::isOwed);
-            List<Entry> first = owed.subList(
-                    0,
-                    MergedPushes.countFitting(owed.stream().map(Entry::commands).toList()));
-            if (first.isEmpty() || (!alsoIfAllFit && first.size() == owed.size())) {
-                return false;
+    private void store(Save save) {
+        await(holder().save(save));
+        synchronized (stored) {
+            for (QueueCommand step : QueueOps.steps(save.request())) {
+                if (step instanceof Checkpoint value) {
+                    stored.put(value.name(), value.json());
+                }
             }
-            List<QueueCommand> operations = new ArrayList<>(Entry.commandsOf(first));
-            operations.add(
-                    0,
-                    new Checkpoint(item.lease(), SentSerials.NAME, sentSerials().toJson()));
-            Set<Long> numbers = first.stream().map(Entry::number).collect(Collectors.toSet());
-            output.remove(entry -> numbers.contains(entry.number()));
-            await(holder().save(new Save(
-                    SentSerials.NAME,
-                    TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(operations)),
-                    first)));
-            return true;
-        } finally {
-            saving.unlock();
         }
     }
 
     /** Removes the commands of these owners from the output, unless they do not fit. */
     private Save takeRequest(List<Checkpoint> checkpoints, Predicate<Scope> owners) {
-        List<Checkpoint> values = new ArrayList<>(checkpoints);
         synchronized (output) {
             Predicate<Entry> which = output.goingWith(owners);
-            List<Entry> entries = output.entries(which);
-            if (entries.isEmpty() && values.size() == 1) {
-                return new Save(values.get(0).name(), values.get(0), entries);
-            }
-            BatchOrder.require(Entry.commandsOf(entries), Entry.commandsOf(output.entries(which.negate())));
-            List<Long> serials = entries.stream()
-                    .map(Entry::serial)
-                    .filter(serial -> serial != 0)
-                    .toList();
-            if (!serials.isEmpty()) {
-                SentSerials sent = sentSerials();
-                serials.forEach(sent::add);
-                values.add(new Checkpoint(item.lease(), SentSerials.NAME, sent.toJson()));
-            }
-            List<QueueCommand> operations = new ArrayList<>(values);
-            operations.addAll(MergedPushes.of(Entry.commandsOf(entries)));
-            QueueCommand request = TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(operations));
-            MergedPushes.requireSendable(request);
+            List<QueueCommand> commands = output.commands(which);
+            BatchOrder.require(commands, output.commands(which.negate()));
+            Save save = request(checkpoints, commands);
             output.remove(which);
-            return new Save(values.get(0).name(), request, entries);
+            return save;
         }
+    }
+
+    private Save request(List<Checkpoint> checkpoints, List<QueueCommand> commands) {
+        Checkpoint first = checkpoints.get(0);
+        if (commands.isEmpty() && checkpoints.size() == 1) {
+            return new Save(first.name(), first);
+        }
+        List<QueueCommand> operations = new ArrayList<>(checkpoints);
+        operations.addAll(MergedPushes.of(commands));
+        QueueCommand request = TraceContext.passOn(item.attributes(), new QueueCommand.Transaction(operations));
+        MergedPushes.requireSendable(request);
+        return new Save(first.name(), request);
     }
 
     /** Each retry would repeat the step's work, and fail in the same way. */

@@ -164,16 +164,6 @@ final class LoggedWork implements WorkListener {
                         + (stuck < parallel ? "" : ", so the worker takes no items; restart the process"));
     }
 
-    static void notPushed(WorkItem item, boolean lost, Throwable why) {
-        LOG.log(
-                lost ? Level.ERROR : Level.WARNING,
-                name(item)
-                        + (lost
-                                ? " was cancelled after a once had committed, and its pushes have failed: "
-                                : " has committed a once whose pushes wait in ftq_once: ")
-                        + why.getMessage());
-    }
-
     /** Logs a failure after which the item may be retried or a dead letter. */
     static void unheard(WorkItem item, Throwable why) {
         LOG.log(Level.WARNING, name(item) + " failed", why);

@@ -3,7 +3,6 @@ package org.ftqueue.client;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Transaction;
@@ -11,33 +10,10 @@ import org.ftqueue.wire.queue.QueueOps;
 
 /** Fits the commands of a handler into one transaction. Thread-safe. */
 final class MergedPushes {
-    /** So many commands fit a short transaction beside a checkpoint and its {@link SentSerials}. */
+    /** So many commands fit a short transaction beside a checkpoint and a further one. */
     static final int MOST_UNMERGED = Transaction.MAX_OPERATIONS - 2;
 
-    /** Leaves space for the checkpoint that goes with the commands. */
-    private static final int MOST_BYTES = Envelope.MAX_COMMAND_BYTES - (8 << 10);
-
     private MergedPushes() {}
-
-    /** Returns how many of these lists, from the first, fit into one transaction beside one checkpoint. Only the first may make it long. */
-    static int countFitting(List<List<QueueCommand>> lists) {
-        int operations = 1;
-        long bytes = 0;
-        for (int i = 0; i < lists.size(); i++) {
-            operations += lists.get(i).size();
-            bytes += bytesOf(lists.get(i));
-            long counted = i > 0
-                    ? operations
-                    : 1
-                            + lists.get(0).stream()
-                                    .filter(each -> !(each instanceof Push))
-                                    .count();
-            if (counted > Transaction.MAX_OPERATIONS || bytes > MOST_BYTES) {
-                return i;
-            }
-        }
-        return lists.size();
-    }
 
     /** Returns the bytes that the commands take in a transaction. */
     static long bytesOf(List<QueueCommand> commands) {
@@ -55,12 +31,6 @@ final class MergedPushes {
         int next = 0;
         while (next < commands.size()) {
             QueueCommand command = commands.get(next++);
-            if (command instanceof SendOnce guard) {
-                // The guard counts its operations, so they stay as they are.
-                merged.addAll(commands.subList(next - 1, next + guard.steps()));
-                next += guard.steps();
-                continue;
-            }
             if (command instanceof Push first) {
                 List<byte[]> items = new ArrayList<>(first.items());
                 Merge merge = Merge.of(first);

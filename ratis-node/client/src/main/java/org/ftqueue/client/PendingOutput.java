@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.QueueCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +27,8 @@ final class PendingOutput {
     /** Commands that count already, and that a framework's transaction has yet to add or drop. */
     private final Set<Booking> booked = new LinkedHashSet<>();
 
-    /** By {@link Booking#request}. Emptied when entries change in another way than by {@link #add}. */
-    private final Map<Object, RequestSize> sizes = new HashMap<>();
+    /** By {@link Booking#scope}. Emptied when entries change in another way than by {@link #add}. */
+    private final Map<Scope, RequestSize> sizes = new HashMap<>();
 
     private final CountDownLatch allPaused = new CountDownLatch(1);
     private @Nullable Thread handlerThread;
@@ -63,46 +61,27 @@ final class PendingOutput {
         }
     }
 
-    /**
-     * One command of the handler, or all commands of a committed effect.
-     *
-     * @param serial that the item's {@link SentSerials} must get with these commands; 0 if none
-     */
-    record Entry(long number, List<QueueCommand> commands, Scope owner, Thread author, long serial) {
-        /** Returns whether the database has the commands too, and the cluster runs them once however often they are sent. */
-        boolean isOwed() {
-            return commands.get(0) instanceof SendOnce;
-        }
-
-        boolean isCommitted() {
-            return serial != 0 || isOwed();
-        }
-
-        static List<QueueCommand> commandsOf(List<Entry> entries) {
-            return entries.stream().flatMap(entry -> entry.commands.stream()).toList();
-        }
-    }
+    /** One command of the handler. */
+    record Entry(long number, QueueCommand command, Scope owner, Thread author) {}
 
     /** The beginning of a recording, which leaves out the steps that run beside it. */
-    record Mark(long added, Optional<byte[]> result, Scope scope, Thread thread) {}
+    record Mark(Optional<byte[]> result, Scope scope, Thread thread) {}
 
     /** A command that fits the request which will carry it. */
     static final class Booking {
         private final QueueCommand command;
+        private final Scope scope;
 
-        /** Its {@link Scope}, or the {@link Mark} of its recording. */
-        private final Object request;
-
-        private Booking(QueueCommand command, Object request) {
+        private Booking(QueueCommand command, Scope scope) {
             this.command = command;
-            this.request = request;
+            this.scope = scope;
         }
     }
 
-    /** Forgets everything that is not owed. The caller's thread runs the handler. */
+    /** Forgets everything. The caller's thread runs the handler. */
     synchronized void begin() {
         booked.clear();
-        remove(entry -> !entry.isOwed());
+        remove(entry -> true);
         result = Optional.empty();
         handlerThread = Thread.currentThread();
     }
@@ -119,24 +98,32 @@ final class PendingOutput {
     /** Counts a command until it is added or dropped. Throws {@link IllegalArgumentException} if its request could not carry it. */
     synchronized Booking book(QueueCommand command) {
         Scope scope = scope();
-        Object request = recording != null && isRecording(scope) ? recording : scope;
-        RequestSize size = sizeOf(request).plus(command);
-        int resultBytes =
-                request.equals(wholeRun) ? result.map(bytes -> bytes.length).orElse(0) : 0;
-        size.requireFits(resultBytes, request instanceof Mark);
-        sizes.put(request, size);
-        Booking booking = new Booking(command, request);
+        RequestSize size = sizeOf(scope).plus(command);
+        size.requireFits(
+                scope.equals(wholeRun) ? result.map(bytes -> bytes.length).orElse(0) : 0);
+        sizes.put(scope, size);
+        Booking booking = new Booking(command, scope);
         booked.add(booking);
         return booking;
     }
 
     synchronized void add(Booking booking) {
         booked.remove(booking);
-        Entry entry = new Entry(added++, List.of(booking.command), scope(), Thread.currentThread(), 0);
+        Entry entry = new Entry(added++, booking.command, scope(), Thread.currentThread());
         entries.add(entry);
-        if (!requestOf(entry).equals(booking.request)) {
+        if (!entry.owner.equals(booking.scope)) {
             sizes.clear();
         }
+    }
+
+    /** Adds commands without a limit, ahead of the entries from this number on. */
+    synchronized void insertBefore(long number, List<QueueCommand> commands) {
+        int place =
+                (int) entries.stream().takeWhile(entry -> entry.number < number).count();
+        for (QueueCommand command : commands) {
+            entries.add(place++, new Entry(added++, command, scope(), Thread.currentThread()));
+        }
+        sizes.clear();
     }
 
     synchronized void drop(Booking booking) {
@@ -147,25 +134,20 @@ final class PendingOutput {
 
     /** Throws {@link IllegalArgumentException} if the acknowledgement could not carry a result of so many bytes. */
     synchronized void requireSpaceForResult(int bytes) {
-        sizeOf(wholeRun).requireFits(bytes, false);
+        sizeOf(wholeRun).requireFits(bytes);
     }
 
-    private Object requestOf(Entry entry) {
-        return recording != null && isUncommitted(entry) ? recording : entry.owner;
-    }
-
-    private RequestSize sizeOf(Object request) {
-        RequestSize size = sizes.get(request);
+    private RequestSize sizeOf(Scope scope) {
+        RequestSize size = sizes.get(scope);
         if (size != null) {
             return size;
         }
         size = RequestSize.EMPTY;
-        for (QueueCommand command : Entry.commandsOf(
-                entries(entry -> !entry.isOwed() && requestOf(entry).equals(request)))) {
+        for (QueueCommand command : commands(entry -> entry.owner.equals(scope))) {
             size = size.plus(command);
         }
         for (Booking booking : booked) {
-            size = booking.request.equals(request) ? size.plus(booking.command) : size;
+            size = booking.scope.equals(scope) ? size.plus(booking.command) : size;
         }
         return size;
     }
@@ -190,42 +172,17 @@ final class PendingOutput {
         return entries.stream().filter(which).toList();
     }
 
-    synchronized List<QueueCommand> commands() {
-        return Entry.commandsOf(entries);
+    synchronized List<QueueCommand> commands(Predicate<Entry> which) {
+        return entries.stream().filter(which).map(Entry::command).toList();
     }
 
-    /** Adds what an earlier run owes, before the plain commands of this one. */
-    synchronized void adopt(List<QueueCommand> guarded) {
-        addIfAbsent((int) entries.stream().takeWhile(Entry::isOwed).count(), guarded, wholeRun);
-    }
-
-    /** Adds what has committed during this run, right after its other owed commands. It goes with this thread's step. */
-    synchronized void adoptLate(List<QueueCommand> guarded) {
-        int place = entries.size();
-        while (place > 0 && !entries.get(place - 1).isOwed()) {
-            place--;
-        }
-        addIfAbsent(place, guarded, scope());
-    }
-
-    private void addIfAbsent(int place, List<QueueCommand> guarded, Scope owner) {
-        long serial = ((SendOnce) guarded.get(0)).serial();
-        if (entries.stream()
-                .noneMatch(entry -> entry.commands.get(0) instanceof SendOnce guard && guard.serial() == serial)) {
-            entries.add(place, new Entry(added++, guarded, owner, Thread.currentThread(), 0));
-        }
+    List<QueueCommand> commands() {
+        return commands(entry -> true);
     }
 
     synchronized void remove(Predicate<Entry> which) {
         entries.removeIf(which);
         sizes.clear();
-    }
-
-    /** Returns an action that drops what this thread adds from now on. */
-    synchronized Runnable savepoint() {
-        long since = added;
-        Thread thread = Thread.currentThread();
-        return () -> remove(entry -> entry.number >= since && entry.author.equals(thread) && !entry.isCommitted());
     }
 
     // ---- steps
@@ -265,14 +222,13 @@ final class PendingOutput {
         return step;
     }
 
-    /** Drops the commands of a step that has failed. Recorded ones belong to a committed effect, and stay. */
+    /** Drops the commands of a step that has failed. */
     synchronized void endStep(Scope step, boolean stored) {
         step.ended = true;
         step.failed = !stored;
         openSteps.remove(step);
         if (!stored) {
-            Predicate<Entry> dropped =
-                    entry -> entry.owner.equals(step) && !entry.isCommitted() && !isUncommitted(entry);
+            Predicate<Entry> dropped = entry -> entry.owner.equals(step);
             incomplete |= entries.stream().filter(dropped).anyMatch(entry -> !entry.author.equals(step.thread));
             remove(dropped);
         }
@@ -287,29 +243,9 @@ final class PendingOutput {
         }
     }
 
-    /**
-     * Returns which entries a save for these owners takes. Any save takes what a step has left behind, and owed entries that overtake
-     * nothing. Owed entries never overtake each other.
-     */
-    synchronized Predicate<Entry> goingWith(Predicate<Scope> owners) {
-        Set<Long> taken = new HashSet<>();
-        List<Long> owedBefore = new ArrayList<>();
-        boolean overtakes = false;
-        for (Entry entry : entries) {
-            boolean own = (entry.owner.ended || owners.test(entry.owner)) && !isUncommitted(entry);
-            if (entry.isOwed()) {
-                owedBefore.add(entry.number);
-                if (own || !overtakes) {
-                    taken.addAll(owedBefore);
-                    owedBefore.clear();
-                }
-            } else if (own) {
-                taken.add(entry.number);
-            } else {
-                overtakes = true;
-            }
-        }
-        return entry -> taken.contains(entry.number);
+    /** Returns which entries a save for these owners takes. Any save takes what a step has left behind. Test it with this monitor. */
+    Predicate<Entry> goingWith(Predicate<Scope> owners) {
+        return entry -> entry.owner.ended || owners.test(entry.owner);
     }
 
     /** Notes that this thread is ready for the run to stop. The latch opens when all threads with running steps are. */
@@ -331,9 +267,9 @@ final class PendingOutput {
 
     // ---- recordings
 
-    /** Begins a recording, which ends with {@link #bind} or {@link #reset}. One at a time. */
+    /** Begins a recording, which ends with {@link #endRecording}. One at a time. */
     synchronized Mark mark() {
-        recording = new Mark(added, result, scope(), Thread.currentThread());
+        recording = new Mark(result, scope(), Thread.currentThread());
         return recording;
     }
 
@@ -345,10 +281,7 @@ final class PendingOutput {
 
     /** Returns whether this thread, which works for that scope, is inside a recording. */
     synchronized boolean isRecording(Scope scope) {
-        return isRecording(scope, Thread.currentThread());
-    }
-
-    private boolean isRecording(Scope scope, Thread thread) {
+        Thread thread = Thread.currentThread();
         return recording != null
                 && (recording.thread.equals(thread)
                         || (recording.scope.equals(scope)
@@ -356,38 +289,17 @@ final class PendingOutput {
                                 && !withOwnEffects.contains(thread)));
     }
 
-    private boolean isUncommitted(Entry entry) {
-        return recording != null
-                && entry.number >= recording.added
-                && !entry.isCommitted()
-                && isRecording(entry.owner, entry.author);
-    }
-
-    /** Returns the commands outside the recording that only this run has. */
-    synchronized List<QueueCommand> commandsBesideRecording() {
-        return Entry.commandsOf(entries(entry -> !entry.isOwed() && !isUncommitted(entry)));
-    }
-
-    /** Removes and returns the recorded commands. */
-    synchronized List<QueueCommand> takeRecorded() {
-        List<Entry> recorded = entries(this::isUncommitted);
-        recorded.stream()
-                .map(Entry::author)
-                .filter(thread -> !withOwnEffects.contains(thread))
-                .forEach(takenForHelpers::add);
-        remove(this::isUncommitted);
-        return Entry.commandsOf(recorded);
-    }
-
-    /** Ends the recording, and adds the commands of its committed effect. */
-    synchronized void bind(Mark mark, List<JobRun.Output> committed) {
-        recording = null;
-        sizes.clear();
-        for (JobRun.Output part : committed) {
-            if (!part.commands().isEmpty()) {
-                entries.add(new Entry(added++, part.commands(), mark.scope, mark.thread, part.serial()));
-            }
+    /** Notes that a push of this thread has become a part of the recording. */
+    synchronized void noteRecorded() {
+        if (!withOwnEffects.contains(Thread.currentThread())) {
+            takenForHelpers.add(Thread.currentThread());
         }
+    }
+
+    /** Ends the recording, and drops its result unless it has committed. */
+    synchronized void endRecording(Mark mark, boolean committed) {
+        result = !committed && resultSince(mark).isPresent() ? mark.result : result;
+        recording = null;
     }
 
     /** Returns the result that the recording has set. Inside a step it can set none. */
@@ -398,23 +310,5 @@ final class PendingOutput {
     /** Returns the number of the next entry. */
     synchronized long nextNumber() {
         return added;
-    }
-
-    /** Gives a serial to each plain entry that this thread has added from that number on, so that it counts as committed. */
-    synchronized void commitSince(long number, LongSupplier serials) {
-        if (added > number) {
-            Thread thread = Thread.currentThread();
-            entries.replaceAll(entry -> entry.number >= number && entry.author.equals(thread) && !entry.isCommitted()
-                    ? new Entry(entry.number, entry.commands, entry.owner, thread, serials.getAsLong())
-                    : entry);
-        }
-    }
-
-    /** Ends the recording, and drops its output. Returns whether it had commands. */
-    synchronized boolean reset(Mark mark) {
-        boolean hadCommands = !takeRecorded().isEmpty();
-        result = resultSince(mark).isPresent() ? mark.result : result;
-        recording = null;
-        return hadCommands;
     }
 }

@@ -8,4 +8,9 @@ public final class RelayAccess {
     public static JobStates statesOf(FtqClient client) {
         return new JobStates(new Requests(client.dispatcher()));
     }
+
+    /** Returns the client of a worker, for its relays. It must not be closed. */
+    public static FtqClient clientOf(JobStates worker) {
+        return new FtqClient(worker.client().dispatcher());
+    }
 }

@@ -42,7 +42,7 @@ record RequestSize(
     }
 
     /** Throws {@link IllegalArgumentException} unless one request can carry them beside a result of so many bytes. */
-    void requireFits(int resultBytes, boolean inOnce) {
+    void requireFits(int resultBytes) {
         String limit;
         if (pushes > Transaction.MAX_PUSHES) {
             limit = "10,000 pushes";
@@ -54,8 +54,6 @@ record RequestSize(
             return;
         }
         throw new IllegalArgumentException(
-                inOnce
-                        ? "one call of once holds at most " + limit + "; spread them over several calls"
-                        : "a run holds at most " + limit + "; store each part of them with a checkpoint or a step");
+                "a run holds at most " + limit + "; store each part of them with a checkpoint or a step");
     }
 }

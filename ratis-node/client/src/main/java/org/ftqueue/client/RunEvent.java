@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
@@ -12,7 +11,6 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.ftqueue.client.RemoteWork.Blame;
 import org.ftqueue.client.RunRules.Cause;
-import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,20 +88,12 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
             case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> Cause.FAILED;
             default -> Cause.WORKER_FAULT;
         };
-        String remedy = refusal.detail(MissingRight.class).map(Grants::remedy).orElse("") + repairOf(refusal, request);
+        String remedy = refusal.detail(MissingRight.class).map(Grants::remedy).orElse("");
         RuntimeException why = new RejectedException(
                 new Outcome.Rejected(refusal.position(), refusal.reason(), refusal.hint() + remedy, refusal.details()));
         return isNobodysFault(refusal.reason(), inGroup)
                 ? new RunEvent(cause, FailureText.withoutFrames(why), Blame.NOBODY, OptionalLong.empty())
                 : new RunEvent(cause, FailureText.withoutFrames(why));
-    }
-
-    /** Corrected code does not change the pushes that a once has committed. */
-    private static String repairOf(Outcome.Rejected refusal, QueueCommand request) {
-        return (refusal.reason() == Reason.ACCESS_DENIED || refusal.reason() == Reason.NO_SUCH_QUEUE)
-                        && QueueOps.steps(request).stream().anyMatch(SendOnce.class::isInstance)
-                ? "; to drop a wrong push of once, see 'ftq outbox unsent'"
-                : "";
     }
 
     private static Cause obstacle(Outcome.Rejected refusal, QueueCommand request, boolean checkpoint) {

@@ -1,8 +1,5 @@
 package org.ftqueue.client;
 
-import java.util.List;
-import org.ftqueue.api.QueueCommand;
-
 /**
  * What a run may assume about its surroundings. The defaults are those of a worker on a cluster, and a test kit passes in others. For
  * FTQueue's own libraries, not for applications. Any thread may call it, and it must not block.
@@ -30,13 +27,8 @@ public interface RunPolicy {
         return item.idempotencyKey();
     }
 
-    /** Returns whether other connections see what once commits, so that they can read and clean up its rows. */
+    /** Returns whether other connections see what once commits, so that they can relay and clean up its rows. */
     default boolean commitsAreShared() {
         return true;
-    }
-
-    /** Returns what the first call of this effect adds to the output, given what it has newly committed. */
-    default List<QueueCommand> owedBy(Object effect, List<QueueCommand> committed) {
-        return committed;
     }
 }

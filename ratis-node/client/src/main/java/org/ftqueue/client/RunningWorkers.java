@@ -49,7 +49,7 @@ public final class RunningWorkers {
         var unused = worker.over().thenRun(() -> {
             CLIENTS.remove(worker);
             if (!CLIENTS.containsValue(client)) {
-                worker.tell(told -> atEnd.accept(new JobStates(client)));
+                worker.log(() -> atEnd.accept(new JobStates(client)));
             }
         });
         atStart.accept(new JobStates(client));

@@ -35,7 +35,7 @@ final class Session {
 
     private int cluster;
 
-    private final ClientSerials ofJobs = new ClientSerials();
+    private final ClientAttachments ofJobs = new ClientAttachments();
     private static final Outcome BEHIND = Outcome.rejected(
             Reason.BUSY, "this client has more commands than the cluster answers in time; this one was not sent");
 
@@ -145,7 +145,7 @@ final class Session {
     }
 
     /** Any thread may call it. */
-    ClientSerials ofJobs() {
+    ClientAttachments ofJobs() {
         return ofJobs;
     }
 

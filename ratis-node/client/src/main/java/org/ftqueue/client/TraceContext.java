@@ -26,7 +26,13 @@ final class TraceContext {
         return QueueOps.encode(traced).length <= Envelope.MAX_COMMAND_BYTES ? traced : acknowledgement;
     }
 
-    private static QueueCommand traced(QueueCommand.Push push, String parent, @Nullable String state) {
+    /** Returns the push with the item's trace context, unless it has its own or no space. */
+    static QueueCommand.Push passOn(Map<String, String> ofItem, QueueCommand.Push push) {
+        String parent = ofItem.get(PARENT);
+        return parent == null ? push : traced(push, parent, ofItem.get(STATE));
+    }
+
+    private static QueueCommand.Push traced(QueueCommand.Push push, String parent, @Nullable String state) {
         if (push.options().attributes().values().containsKey(PARENT)) {
             return push;
         }

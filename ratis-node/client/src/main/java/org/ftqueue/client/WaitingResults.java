@@ -137,12 +137,12 @@ final class WaitingResults {
     }
 
     /** Notes each refusal after which the job waits. {@code atItsTurn} runs when the results before it have left; it must not call back. */
-    void add(WorkItem item, SplitRequest split, Outcome.Rejected refusal, Runnable atItsTurn) {
-        QueueCommand request = split.current();
+    void add(WorkItem item, QueueCommand request, Outcome.Rejected refusal, Runnable atItsTurn) {
         Source source = sources.computeIfAbsent(sourceOf(item), queue -> new Source());
         Result result = results.get(item);
         if (result == null) {
-            result = new Result(numbers++, sourceOf(item), item.bytes().length + split.bytes(), atItsTurn);
+            result = new Result(
+                    numbers++, sourceOf(item), item.bytes().length + MergedPushes.bytesOf(List.of(request)), atItsTurn);
             results.put(item, result);
         } else {
             source.add(result, -1);

@@ -148,8 +148,11 @@ public final class WorkItem {
      *
      * <p>A {@link #checkpoint} or {@link #step} stores pushes and the commands of batches earlier, so each can take as many again.
      *
+     * <p>Inside the function of once, the push is a row of the outbox in that transaction, and this blocks for its INSERT.
+     *
      * @throws IllegalArgumentException if this push exceeds what the run can hold; the earlier ones stay
-     * @throws IllegalStateException if the handler has ended
+     * @throws IllegalStateException if the handler has ended; inside once, if the INSERT fails, or that transaction has not opened the batch
+     * @throws WorkerFaultException inside once, if no relay is known to serve its database
      */
     public void push(QueueCommand.Push push) {
         QueueCommand grouped = inherited
@@ -164,7 +167,7 @@ public final class WorkItem {
      * As {@link #push(String, String...)}, and the new items are members of this item's batch, even if that is closed.
      * Without a {@link #batch}, as after its time limit, they are members of none.
      *
-     * @throws IllegalStateException if the handler has ended
+     * @throws IllegalStateException if the handler has ended, or for a member inside once
      */
     public void pushToBatch(String label, String... items) {
         PushOptions options = batch().map(PushOptions.NONE::inBatch).orElse(PushOptions.NONE);
@@ -212,7 +215,7 @@ public final class WorkItem {
         run.output().requireNoStep();
         requireHandling("kept");
         run.output().requireSpaceForResult(new QueueCommand.AcknowledgeWith(lease, bytes).result().length);
-        passGate("kept", () -> run.output().setResult(bytes), () -> {});
+        passGate(() -> changeNow("kept", () -> run.output().setResult(bytes)), () -> {});
     }
 
     /** As {@link #result(byte[])}, in UTF-8. */
@@ -295,8 +298,23 @@ public final class WorkItem {
 
     private void add(String verb, QueueCommand command) {
         requireHandling(verb);
-        PendingOutput.Booking booking = run.output().book(command);
-        passGate(verb, () -> run.output().add(booking), () -> run.output().drop(booking));
+        if (!run.pushInOnce(command)) {
+            PendingOutput.Booking booking = run.output().book(command);
+            passGate(
+                    () -> addAfterGate(verb, command, booking),
+                    () -> run.output().drop(booking));
+        }
+    }
+
+    /** A transaction inside the function of once may have committed the command. */
+    private void addAfterGate(String verb, QueueCommand command, PendingOutput.Booking booking) {
+        try {
+            if (!run.writeRow(command)) {
+                changeNow(verb, () -> run.output().add(booking));
+            }
+        } finally {
+            run.output().drop(booking);
+        }
     }
 
     /** A caller that is too late hears of it, also if the gate would postpone the change. */
@@ -304,9 +322,9 @@ public final class WorkItem {
         changeNow(verb, () -> {});
     }
 
-    private void passGate(String verb, Runnable change, Runnable dropped) {
+    private void passGate(Runnable change, Runnable dropped) {
         Executor gate = run.bypassesGate() ? Runnable::run : resultGate;
-        gate.execute(new JobRun.GatedChange(() -> changeNow(verb, change), dropped));
+        gate.execute(new JobRun.GatedChange(change, dropped));
     }
 
     private void changeNow(String verb, Runnable change) {

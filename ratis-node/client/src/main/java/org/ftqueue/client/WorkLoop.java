@@ -137,7 +137,7 @@ final class WorkLoop {
         return new WorkLoop(
                 client,
                 options,
-                JobRun.afterItsBeginning(handler),
+                handler,
                 listener,
                 ClientThreads.whileNeeded("ftq-work", options.parallel()),
                 ClientThreads.whileNeeded("ftq-work-events", 1),

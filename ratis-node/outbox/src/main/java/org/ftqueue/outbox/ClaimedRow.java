@@ -93,11 +93,27 @@ final class ClaimedRow {
         }
     }
 
-    /** The table that has the row, for further statements of its transaction. */
-    record Home(OnceTable table, TablePlace place) {}
+    /** Stores a number with the open row. A rollback to a savepoint restores the earlier one. */
+    void setCounter(Connection connection, int value) throws SQLException {
+        new OnceTable(connection, origin.schema())
+                .update(0, "UPDATE ftq_once SET runs = 1 + ?" + OnceTable.ONE_ROW, value, id.key(), id.name());
+    }
+
+    /** Returns the number of {@link #setCounter}; 0 before that, or after a rollback. */
+    int counter(Connection connection) throws SQLException {
+        return new OnceTable(connection, origin.schema())
+                        .query(
+                                "SELECT runs - 1 FROM ftq_once" + OnceTable.ONE_ROW,
+                                row -> row.getInt(1),
+                                id.key(),
+                                id.name())
+                        .stream()
+                        .findFirst()
+                        .orElse(0);
+    }
 
     /** Stores the outcome, and returns the row's table. Returns empty after a rollback, which a commit would not report. */
-    Optional<Home> complete(Connection connection, byte[] outcome) throws SQLException {
+    Optional<TablePlace> complete(Connection connection, byte[] outcome) throws SQLException {
         OnceTable current = new OnceTable(connection);
         if (current.dialect() == OnceDialect.POSTGRESQL) {
             return completeOnPostgres(connection, outcome);
@@ -115,7 +131,7 @@ final class ClaimedRow {
                 return Optional.empty();
             }
         }
-        return Optional.of(new Home(current, new OnceTable(connection, schema).place()));
+        return Optional.of(new OnceTable(connection, schema).place());
     }
 
     /** Returns false also if the connection is in another schema than this one. */
@@ -167,7 +183,7 @@ final class ClaimedRow {
         return String.valueOf(failure.getSQLState()).startsWith("42");
     }
 
-    private Optional<Home> completeOnPostgres(Connection connection, byte[] outcome) throws SQLException {
+    private Optional<TablePlace> completeOnPostgres(Connection connection, byte[] outcome) throws SQLException {
         OnceTable own = new OnceTable(connection, origin.schema());
         List<Completed> rows;
         try {
@@ -199,7 +215,7 @@ final class ClaimedRow {
                 mayStay = rows.get(0).searchPath();
             }
         }
-        return Optional.of(new Home(own, own.place()));
+        return Optional.of(own.place());
     }
 
     private void copyInto(OnceTable other, Completed row, byte[] outcome) throws SQLException {

@@ -3,10 +3,8 @@ package org.ftqueue.outbox;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.IdentityHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
@@ -20,7 +18,11 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
             connection.setAutoCommit(false);
             try {
                 AtomicReference<SQLException> refusal = new AtomicReference<>();
-                steps.work(guarded(connection, steps, refusal));
+                try {
+                    steps.work(guarded(connection, refusal));
+                } finally {
+                    steps.afterWrites();
+                }
                 SQLException swallowed = refusal.get();
                 if (swallowed != null) {
                     throw swallowed;
@@ -50,6 +52,17 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
         }
     }
 
+    /** As {@link #commit}, for statements of FTQueue's own. */
+    void run(Statements.Work<?> work) throws SQLException {
+        try {
+            commit(work::on);
+        } catch (SQLException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new SQLException(e);
+        }
+    }
+
     @Override
     public boolean gatesResults() {
         return false;
@@ -64,9 +77,7 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
     }
 
     /** Returns a connection with which an effect cannot end its transaction. */
-    private static Connection guarded(Connection connection, Steps steps, AtomicReference<SQLException> lastRefusal) {
-        IdentityHashMap<Object, Runnable> savepoints = new IdentityHashMap<>();
-        SqlSavepoints inSql = new SqlSavepoints(steps);
+    private static Connection guarded(Connection connection, AtomicReference<SQLException> lastRefusal) {
         return (Connection) Proxy.newProxyInstance(
                 JdbcTransactions.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
@@ -86,23 +97,6 @@ record JdbcTransactions(DataSource database) implements OnceTransactions {
                         return switch (method.getName()) {
                             case "close" -> null;
                             case "equals" -> proxy == arguments[0];
-                            case "createStatement" -> inSql.plain((Statement) method.invoke(connection, arguments));
-                            case "prepareStatement" ->
-                                inSql.prepared((PreparedStatement) method.invoke(connection, arguments), (String)
-                                        arguments[0]);
-                            case "setSavepoint" -> {
-                                Object savepoint = method.invoke(connection, arguments);
-                                savepoints.put(savepoint, steps.savepoint());
-                                if (arguments != null) {
-                                    inSql.begin((String) arguments[0]);
-                                }
-                                yield savepoint;
-                            }
-                            case "rollback" -> {
-                                method.invoke(connection, arguments);
-                                savepoints.getOrDefault(arguments[0], () -> {}).run();
-                                yield null;
-                            }
                             default -> method.invoke(connection, arguments);
                         };
                     } catch (InvocationTargetException e) {

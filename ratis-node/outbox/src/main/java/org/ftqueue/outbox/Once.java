@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,7 +28,6 @@ public final class Once {
     private final OnceTransactions transactions;
     private final @Nullable String key;
     private final Duration keep;
-    private final boolean pushOnce;
 
     /** The writes of a job. */
     @FunctionalInterface
@@ -43,16 +41,17 @@ public final class Once {
         String apply(Connection transaction) throws Exception;
     }
 
-    private Once(
-            DataSource database, OnceTransactions transactions, @Nullable String key, Duration keep, boolean pushOnce) {
+    private Once(DataSource database, OnceTransactions transactions, @Nullable String key, Duration keep) {
         this.database = database;
         this.transactions = transactions;
         this.key = key;
         this.keep = keep;
-        this.pushOnce = pushOnce;
     }
 
-    /** Returns the default settings for a database. From now on, repeated jobs look there for pushes that they owe. Does not block. */
+    /**
+     * Returns the default settings for a database. Outside a handler, it also names the database as {@link #addDatabase} does, while the
+     * program refers to the DataSource. Does not block.
+     */
     public static Once in(DataSource database) {
         LibraryVersions.requireOne();
         KnownDatabases.add(database);
@@ -62,17 +61,12 @@ public final class Once {
     /** As {@link #in}, for a DataSource whose targets {@link #addDatabase} has got. For FTQueue's own libraries, not for applications. */
     public static Once inNamed(DataSource database) {
         LibraryVersions.requireOne();
-        return new Once(database, new JdbcTransactions(database), null, DEFAULT_KEEP, false);
+        return new Once(database, new JdbcTransactions(database), null, DEFAULT_KEEP);
     }
 
-    /** Returns these settings with a key of 1 to 255 bytes in place of the item's idempotency key. All jobs with it share one effect. */
+    /** Returns these settings with a key of 1 to 255 bytes in place of the item's idempotency key. All jobs with it share one effect, which pushes once. */
     public Once withKey(String ownKey) {
-        return new Once(database, transactions, checked("key", ownKey), keep, pushOnce);
-    }
-
-    /** Returns these settings for a key whose pushes only the job that commits the effect makes. By default each job with the key does. */
-    public Once withPushOnce() {
-        return new Once(database, transactions, key, keep, true);
+        return new Once(database, transactions, checked("key", ownKey), keep);
     }
 
     /** Returns these settings with the time for which a row stays after its job has ended, from 1 second to 3,650 days (default: 7 days). */
@@ -80,30 +74,31 @@ public final class Once {
         if (time.compareTo(SHORTEST_KEEP) < 0 || time.compareTo(LONGEST_KEEP) > 0) {
             throw new IllegalArgumentException("once keeps its rows for 1s to 3650d, not for " + time);
         }
-        return new Once(database, transactions, key, time, pushOnce);
+        return new Once(database, transactions, key, time);
     }
 
     /** Returns these settings with the transactions of a framework. For FTQueue's own libraries, not for applications. */
     public Once through(OnceTransactions framework) {
-        return new Once(database, framework, key, keep, pushOnce);
+        return new Once(database, framework, key, keep);
     }
 
-    /** As {@link #run(WorkItem, String, Effect)}, with the default settings. */
+    /** As {@link #run(WorkItem, String, Effect)}, with the default settings. It does not name the database. */
     public static String run(DataSource database, @Nullable WorkItem item, String name, Effect effect)
             throws Exception {
-        return in(database).run(item, name, effect);
+        return inNamed(database).run(item, name, effect);
     }
 
     /**
      * Calls the effect in a new transaction and commits, unless a run of this job has done so. Then the item gets the result that
-     * the effect set in that run. Its pushes arrive once, whatever becomes of the job. Blocks, also while another thread or run of the job
-     * is inside once.
+     * the effect set in that run. Its pushes are rows of the outbox, so they arrive once, whatever becomes of the job. Blocks, also
+     * while another thread or run of the job is inside once.
      *
      * @param item null outside a worker: the effect is always called, and needs no table
      * @param name tells the effects of a job apart; 1 to 255 bytes
      * @return the JSON text of the effect that has committed
-     * @throws org.ftqueue.client.WorkerFaultException if the table is missing, or the connection cannot hold a transaction
-     * @throws IllegalArgumentException if the value is not JSON, or the value or the pushes are too large; nothing is committed
+     * @throws org.ftqueue.client.WorkerFaultException if a table is missing, if the connection cannot hold a transaction, or if the effect
+     *     pushes and no relay is known to serve the database
+     * @throws IllegalArgumentException if the value is not JSON, or too large; nothing is committed
      * @throws org.ftqueue.client.JobInterruptedError if the worker has interrupted the handler before; nothing is committed
      * @throws IllegalStateException inside another effect, or if this run has used the name before
      * @throws Exception what the effect or the database throws; the job must fail then, and its next run finds out whether it has committed
@@ -124,15 +119,7 @@ public final class Once {
                 throw new IllegalStateException(
                         "once '" + name + "' is called twice in one run; give each effect its own name");
             }
-            return new OnceCall(
-                            item,
-                            part,
-                            database,
-                            row,
-                            keep,
-                            key == null || pushOnce ? OnceCall.Pushes.FIRST_JOB : OnceCall.Pushes.EACH_JOB,
-                            effect)
-                    .commitIn(transactions);
+            return new OnceCall(item, part, database, transactions, row, keep, effect).commit();
         }
     }
 
@@ -153,38 +140,50 @@ public final class Once {
     }
 
     /**
-     * Names a database in which this program's workers look for the pushes that a crash has left. Call it before they start. It needs no
-     * right to create tables, and does not block.
+     * Names a database whose outbox this program's workers relay to their cluster. Call it before they start. It needs no right to
+     * create tables, and does not block.
      *
-     * @param schemas further schemas with their own {@code ftq_once}, or databases of MySQL; {@code *} stands for any text
+     * @param schemas further schemas, or databases of MySQL, whose {@code ftq_once} may have pushes of releases before 0.10.0;
+     *     {@code *} stands for any text
      */
     public static void addDatabase(DataSource database, String... schemas) {
-        LibraryVersions.requireOne();
-        KnownDatabases.name(database, checkedSchemas(schemas), false);
-    }
-
-    private static List<String> checkedSchemas(String... schemas) {
-        return Stream.of(schemas).map(each -> checked("schema", each)).toList();
+        addDatabase(database, null, schemas);
     }
 
     /**
-     * As {@link #addDatabase}, for a database that jobs may never use. Runs skip it until a visit has found a table there. For
-     * FTQueue's own libraries, not for applications.
+     * As {@link #addDatabase(DataSource, String...)}. For FTQueue's own libraries, not for applications.
+     *
+     * @param relay which the caller starts and closes; null to leave that to the workers
      */
-    public static void addForSweep(DataSource database, String... schemas) {
+    public static void addDatabase(DataSource database, @Nullable OutboxRelay relay, String... schemas) {
         LibraryVersions.requireOne();
-        KnownDatabases.name(database, checkedSchemas(schemas), true);
+        KnownDatabases.name(
+                database,
+                relay,
+                Stream.of(schemas).map(each -> checked("schema", each)).toList());
     }
 
-    /** Undoes {@link #addDatabase}, as before its pool is closed. Does not block. */
+    /** Undoes {@link #addDatabase}, as before its pool is closed. Blocks for at most 2 seconds, while its relay moves the last rows. */
     public static void removeDatabase(DataSource database) {
         KnownDatabases.remove(database);
     }
 
-    /** Creates {@code ftq_once}, unless it exists. Several instances may do so at once. Blocks. */
+    /**
+     * Creates {@code ftq_once} and the tables of the outbox, unless they exist, and names the database as {@link #in} does. Several
+     * instances may do so at once. Blocks.
+     */
     public static void createTable(DataSource database) throws SQLException {
         LibraryVersions.requireOne();
         new OnceDatabase(database).autoCommitted(OnceTable::create);
+        try {
+            new Schema(database).create();
+        } catch (SQLException e) {
+            // A program that may not create tables must still run its jobs that push nothing.
+            Sweeper.LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the outbox, which a push in once needs, was not created; run 'ftq outbox create-tables': "
+                            + e.getMessage());
+        }
         KnownDatabases.add(database);
     }
 

@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -13,7 +12,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.SentReport;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkItem;
@@ -26,31 +24,26 @@ final class OnceCall implements OnceTransactions.Steps {
     private static final System.Logger LOG = System.getLogger(Once.class.getName());
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int MAX_CAUSES = 20;
-    private static final RareWarning NOT_OWED = new RareWarning(Duration.ofHours(1));
 
     private final WorkItem item;
     private final JobRun run;
-    private final Adoption adoption;
     private final JobRun.Part part;
     private final DataSource database;
+    private final OnceTransactions transactions;
     private final OnceTable.Id row;
     private final Duration keep;
-    private final Pushes pushes;
     private final Once.Effect effect;
-    /** Empty in a sequencer group, which cannot remember owed pushes. */
-    private Optional<SentReport> cluster = Optional.empty();
-
-    /** The row of pushes, from its insertion until its commit is durable. */
-    private Optional<OwedName> unconfirmed = Optional.empty();
+    private final RowJobs job;
+    private final OnceRows rows;
 
     /** The table of this call, which a tenant's connection decides; null until a transaction has told it. */
     private @Nullable TablePlace place;
 
-    private Runnable atSwitch = () -> {};
-    private boolean owes;
     private boolean postgres;
-    /** An earlier run of this job has committed the effect. */
-    private boolean ofEarlierRun;
+    private boolean committed;
+
+    /** What an earlier release has stored for this job in the call's row. */
+    private OnceOutcome.@Nullable Commands toReplay;
 
     /** Null if the row was there before. */
     private @Nullable ClaimedRow claimed;
@@ -69,60 +62,49 @@ final class OnceCall implements OnceTransactions.Steps {
         }
     }
 
-    /** Which jobs get the effect's pushes. */
-    enum Pushes {
-        /** The one that has run it. */
-        FIRST_JOB,
-        /** All with its key. */
-        EACH_JOB
-    }
-
+    /** Blocks until the cluster has told its id, and the relay of the database has begun. */
     OnceCall(
             WorkItem item,
             JobRun.Part part,
             DataSource database,
+            OnceTransactions transactions,
             OnceTable.Id row,
             Duration keep,
-            Pushes pushes,
-            Once.Effect effect) {
+            Once.Effect effect)
+            throws InterruptedException {
         this.item = item;
         this.run = JobRun.of(item);
-        this.adoption = Adoption.of(item);
         this.part = part;
         this.database = database;
+        this.transactions = transactions;
         this.row = row;
         this.keep = keep;
-        this.pushes = pushes;
         this.effect = effect;
+        this.job = RowJobs.of(item);
+        this.rows = run.policy().commitsAreShared() ? new OnceRows.InOutbox(run, database) : new OnceRows.InMemory();
     }
 
-    /** Returns the value when its transaction is durable, and the run has all pushes that its job owes. */
-    String commitIn(OnceTransactions transactions) throws Exception {
-        cluster = run.hasReliableKey() ? Optional.of(run.states().namedReport()) : Optional.empty();
-        boolean mayBeRepeat = cluster.filter(run::mayBeRepeat).isPresent();
-        if (mayBeRepeat || adoption.hasOpenQuestions()) {
-            transactions.commit(connection -> place = new OnceTable(connection).exactPlace());
-            adoption.catchUp(database, place(), forReading(transactions), mayBeRepeat);
-        }
-        atSwitch = transactions::checkSwitch;
+    /** Returns the value when its transaction is durable. */
+    String commit() throws Exception {
         Sweeper sweeper = Sweeper.of(run.states());
         try {
-            commitWhenFree(transactions);
+            commitWhenFree();
         } finally {
-            unconfirmed.ifPresent(name -> adoption.doubt(row, name));
+            if (committed) {
+                rows.afterCommit(part);
+            }
             if (run.policy().commitsAreShared()) {
-                Optional.ofNullable(place).ifPresent(own -> sweeper.used(database, own, keep, owes));
+                Optional.ofNullable(place).ifPresent(own -> sweeper.used(database, own, keep));
                 Optional.ofNullable(claimed)
                         .flatMap(ClaimedRow::copy)
-                        .ifPresent(copy -> sweeper.used(database, copy, keep, false));
+                        .ifPresent(copy -> sweeper.used(database, copy, keep));
             }
         }
-        KnownDatabases.hasAnswered(database);
         if (claimed != null && claimed.hasSwitched()) {
             warnOfSharedKey(sweeper);
         }
-        if (ofEarlierRun) {
-            adoption.catchUp(database, place(), forReading(transactions), false);
+        if (toReplay != null) {
+            StoredPushes.replay(item, toReplay);
         }
         sweeper.sweepHereIfNeeded(place());
         return value;
@@ -138,25 +120,11 @@ final class OnceCall implements OnceTransactions.Steps {
         }
     }
 
-    /** Prefers plain JDBC, which sees whether a commit has reached the standby. But Hibernate may choose a tenant's database by itself. */
-    private OnceTransactions forReading(OnceTransactions transactions) {
-        if (transactions instanceof JdbcTransactions || !run.policy().commitsAreShared()) {
-            return transactions;
-        }
-        try (Connection connection = database.getConnection()) {
-            return place().url().equals(connection.getMetaData().getURL())
-                    ? new JdbcTransactions(database)
-                    : transactions;
-        } catch (SQLException unreachable) {
-            return transactions;
-        }
-    }
-
     private TablePlace place() {
         return Objects.requireNonNull(place);
     }
 
-    private void commitWhenFree(OnceTransactions transactions) throws Exception {
+    private void commitWhenFree() throws Exception {
         for (long attempt = 1; ; attempt++) {
             try {
                 transactions.commit(this);
@@ -174,7 +142,7 @@ final class OnceCall implements OnceTransactions.Steps {
                 }
             } catch (SQLException | RuntimeException e) {
                 if (rowLost) {
-                    throw markIncomplete(transactions);
+                    throw markIncomplete();
                 }
                 throw e;
             }
@@ -182,10 +150,10 @@ final class OnceCall implements OnceTransactions.Steps {
     }
 
     /** Commits a row without an outcome, at which each later run stops. Returns the failure of this run. */
-    private PermanentFailureException markIncomplete(OnceTransactions transactions) {
+    private PermanentFailureException markIncomplete() {
         PermanentFailureException failure = new PermanentFailureException(rolledBack());
         try {
-            transactions.commit(connection -> new OnceTable(connection).insert(row, RowJobs.of(item), keep));
+            transactions.commit(connection -> new OnceTable(connection).insert(row, job, keep));
         } catch (Exception e) {
             failure.addSuppressed(e);
         }
@@ -210,24 +178,28 @@ final class OnceCall implements OnceTransactions.Steps {
             value = callEffect(connection);
             return;
         }
-        place = place == null ? table.exactPlace() : place;
+        place = table.exactPlace();
         OnceOutcome outcome = decode(stored.get().outcome());
         value = outcome.value();
         if (!part.isRepeated()) {
-            ofEarlierRun = stored.get().jobs().beginsWith(item.idempotencyKey());
-            JobRun.Output output = outcome.outputFor(item.batch());
-            boolean replays = ofEarlierRun ? !outcome.forOtherJobs() : pushes == Pushes.EACH_JOB;
-            part.replay(replays ? output : new JobRun.Output(List.of(), output.result(), 0));
+            outcome.result().ifPresent(part::restoreResult);
+            OnceOutcome.Commands old = outcome.commands();
+            boolean own = stored.get().jobs().beginsWith(item.idempotencyKey());
+            toReplay = own && !old.copied() && !old.list().isEmpty() ? old : null;
         }
     }
 
-    @Override
-    public Runnable savepoint() {
-        return part.savepoint();
+    private void write(Connection transaction, QueueCommand command) {
+        try {
+            rows.write(transaction, Objects.requireNonNull(claimed), command);
+        } catch (SQLException e) {
+            throw new IllegalStateException("a push of " + this + " is not stored: " + e.getMessage(), e);
+        }
     }
 
     /** An effect that has rolled back may have committed further writes, which each automatic retry would repeat. */
     private String callEffect(Connection connection) throws Exception {
+        part.beginWrites(command -> write(connection, command), transactions::isCurrent);
         try {
             return OnceOutcome.json(effect.apply(connection));
         } catch (Exception failure) {
@@ -256,10 +228,8 @@ final class OnceCall implements OnceTransactions.Steps {
     /** Locks the row until the transaction ends. Returns empty if it is new. */
     private Optional<OnceTable.Stored> claim(OnceTable table) throws SQLException, Contended {
         try {
-            while ((claimed = ClaimedRow.insert(table, row, RowJobs.of(item), keep)
-                            .orElse(null))
-                    == null) {
-                Optional<OnceTable.Stored> stored = table.reuse(row, RowJobs.of(item), keep);
+            while ((claimed = ClaimedRow.insert(table, row, job, keep).orElse(null)) == null) {
+                Optional<OnceTable.Stored> stored = table.reuse(row, job, keep);
                 if (stored.isPresent()) {
                     return stored;
                 }
@@ -300,46 +270,26 @@ final class OnceCall implements OnceTransactions.Steps {
     }
 
     private void store(ClaimedRow own, Connection connection) throws SQLException {
-        JobRun.Split output = part.split(cluster.isPresent(), pushes == Pushes.EACH_JOB);
-        boolean forOtherJobs = pushes == Pushes.EACH_JOB && output.owed().isPresent();
-        ClaimedRow.Home home = own.complete(
-                        connection, new OnceOutcome(value, item.batch(), output.replayed(), forOtherJobs).encode())
+        place = own.complete(connection, OnceOutcome.encode(value, part.result()))
                 .orElse(null);
-        if (home == null) {
+        if (place == null) {
             rowLost = true;
             throw new SQLException(rolledBack());
         } else if (own.hasSwitched()) {
-            atSwitch.run();
+            transactions.checkSwitch();
         }
-        owes = output.owed().isPresent();
-        place = home.place();
-        if (owes) {
-            JobRun.Output owed = output.owed().get();
-            OwedName name = new OwedName(
-                    run.takenMillis(),
-                    item.lease().delivery(),
-                    owed.serial(),
-                    cluster.orElseThrow().setId());
-            unconfirmed = Optional.of(name);
-            new OwedRows(home.table())
-                    .insert(
-                            new OnceTable.Id(Once.keyOf(item), name.toString()),
-                            RowJobs.of(item),
-                            keep,
-                            new OnceOutcome("null", Optional.empty(), owed, false).encode());
-        } else if (output.replayed().commands().stream().anyMatch(QueueCommand.Push.class::isInstance)) {
-            if (run.hasReliableKey() && !row.key().equals(Once.keyOf(item))) {
-                new ReplayableRows(home.table()).addNote(item, row.key(), keep, output.replayed());
-            }
-            NOT_OWED.accept("after a crash, the pushes of " + this + " arrive only if the next run calls it again; "
-                    + (cluster.isEmpty()
-                            ? "use a Raft cluster"
-                            : "push less in one call, and close batches outside it"));
-        }
+        rows.beforeCommit(connection, own);
+    }
+
+    @Override
+    public void afterWrites() {
+        part.endWrites();
     }
 
     @Override
     public void afterCommit(Connection connection) throws SQLException {
+        part.endWrites();
+        committed = true;
         if (postgres && connection.isClosed()) {
             awaitStandby();
         } else if (postgres) {
@@ -349,23 +299,15 @@ final class OnceCall implements OnceTransactions.Steps {
             }
             PgJdbc.requireReplicated(warnings);
         }
-        unconfirmed = Optional.empty();
-        if (ofEarlierRun && run.hasReliableKey()) {
-            // Before the effect of another thread can begin.
-            adoption.foundCommitted(row, database, place());
-        }
         part.keep();
     }
 
     /** Hibernate can give the connection back with its commit, and the commit's warnings with it. */
     private void awaitStandby() throws SQLException {
-        try {
-            new JdbcTransactions(database)
-                    .commit(other -> new OnceTable(other, place().schema())
-                            .touch(row, "current_setting('synchronous_standby_names') <> ''"));
-        } catch (Exception e) {
-            throw e instanceof SQLException failure ? failure : new SQLException(e);
-        }
+        new JdbcTransactions(database).run(other -> {
+            new OnceTable(other, place().schema()).touch(row, "current_setting('synchronous_standby_names') <> ''");
+            return true;
+        });
     }
 
     @Override

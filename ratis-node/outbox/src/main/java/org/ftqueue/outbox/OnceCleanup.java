@@ -18,7 +18,7 @@ import org.ftqueue.wire.queue.JobOps;
 
 /**
  * Deletes the rows of {@code ftq_once} whose jobs had ended at two checks, with the row's {@code keep_ms} between them. The second check
- * finds a job that a restore has brought back. Any number of workers may do so at once.
+ * finds a job that a restore has brought back. A row that names another cluster stays. Any number of workers may do so at once.
  *
  * @param problems gets the reason for each row whose jobs cannot be looked up; such a row stays
  */
@@ -36,10 +36,14 @@ record OnceCleanup(OnceDatabase database, JobStates states, Consumer<String> pro
 
     /** Checks some due rows. Returns whether more are due, and no other worker is checking the same ones. Blocks. */
     boolean round() throws SQLException {
-        List<OnceTable.Due> due = database.autoCommitted(table -> table.due(ROUND_ROWS));
+        long setId = states.setId();
+        List<OnceTable.Due> due = database.autoCommitted(table -> table.due(setId, ROUND_ROWS));
         Semaphore window = new Semaphore(MAX_IN_FLIGHT);
-        List<CompletableFuture<State>> answers =
-                due.stream().map(row -> ask(row.jobs(), window)).toList();
+        List<CompletableFuture<State>> answers = due.stream()
+                .map(row -> row.jobs().namesOtherClusterThan(setId)
+                        ? CompletableFuture.completedFuture(State.MAY_RUN)
+                        : ask(row.jobs(), window))
+                .toList();
         Map<OnceTable.Verdict, List<OnceTable.Due>> changes = new LinkedHashMap<>();
         for (int i = 0; i < due.size(); i++) {
             OnceTable.Due row = due.get(i);

@@ -178,19 +178,6 @@ final class OnceTable {
         return Optional.of(stored);
     }
 
-    /** Adds a complete row beside that of the effect. {@code checkAt} is an expression. */
-    void insertBeside(Id id, RowJobs job, Duration keep, byte[] outcome, String checkAt) throws SQLException {
-        update(
-                0,
-                "INSERT INTO ftq_once (job_key, name, jobs, keep_ms, outcome, check_at_ms) VALUES (?, ?, ?, ?, ?, "
-                        + checkAt + ")",
-                id.key(),
-                id.name(),
-                job.text(),
-                keep.toMillis(),
-                outcome);
-    }
-
     /** Returns whether the job with this idempotency key has committed the row's effect, or has found it committed. */
     boolean wasUsedBy(Id id, String idempotencyKey) throws SQLException {
         return query("SELECT jobs FROM ftq_once" + ONE_ROW, row -> row.getString(1), id.key(), id.name()).stream()
@@ -247,9 +234,14 @@ final class OnceTable {
         }
     }
 
-    List<Due> due(int limit) throws SQLException {
+    /** Returns the rows that have been due for longest, without those that only other clusters have used. */
+    List<Due> due(long setId, int limit) throws SQLException {
         String now = dialect.nowMillis();
-        return select(now, "check_at_ms <= " + now + " ORDER BY check_at_ms LIMIT " + limit);
+        return select(
+                now,
+                "check_at_ms <= " + now + " AND (jobs LIKE ? OR jobs NOT LIKE ?) ORDER BY check_at_ms LIMIT " + limit,
+                "%" + RowJobs.keyOfCluster(setId) + " %",
+                "%" + RowJobs.CLUSTER + "%");
     }
 
     /** {@code now} is the expression for {@link Due#nowMillis}. */

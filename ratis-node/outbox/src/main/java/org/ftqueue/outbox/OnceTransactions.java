@@ -11,6 +11,11 @@ public interface OnceTransactions {
     /** Returns whether the item's gate knows these transactions, and lets their results pass before {@link Steps#beforeCommit}. */
     boolean gatesResults();
 
+    /** Returns whether the innermost transaction of this thread is that of {@link #commit}. If not, a push first passes the item's gate. */
+    default boolean isCurrent() {
+        return true;
+    }
+
     /** Throws if the effect, which has ended in another schema, must not commit. */
     default void checkSwitch() {}
 
@@ -20,13 +25,11 @@ public interface OnceTransactions {
         /** Runs first in the transaction. */
         void work(Connection connection) throws Exception;
 
-        /** The effect has set a savepoint. Returns what follows a rollback to it. */
-        default Runnable savepoint() {
-            return () -> {};
-        }
-
         /** Runs after all code of the application that is part of the transaction. */
         default void beforeCommit(Connection connection) throws SQLException {}
+
+        /** Runs when the transaction takes no more statements, before any hook of its end. {@link #afterCommit} includes it. */
+        default void afterWrites() {}
 
         /** Runs directly after the commit, and throws if that may not be durable. */
         default void afterCommit(Connection connection) throws SQLException {}

@@ -160,7 +160,10 @@ public final class OutboxRelay implements AutoCloseable {
      */
     public Map<String, String> refusals() {
         Map<String, String> reasons = new TreeMap<>(role.refused.reasons());
-        role.groups.refused().reasons().forEach((name, reason) -> reasons.putIfAbsent(WaitingGroups.keyOf(name), reason));
+        role.groups
+                .refused()
+                .reasons()
+                .forEach((name, reason) -> reasons.putIfAbsent(WaitingGroups.keyOf(name), reason));
         reasons.putAll(role.held.reasons());
         return reasons;
     }
@@ -256,11 +259,22 @@ public final class OutboxRelay implements AutoCloseable {
             return;
         }
         OutboxName name = (own.isPresent() ? own : OutboxName.find(transaction))
-                .orElseThrow(() -> new WorkerFaultException("a push in once needs the outbox, but " + Statements.NO_TABLES));
+                .orElseThrow(
+                        () -> new WorkerFaultException("a push in once needs the outbox, but " + Statements.NO_TABLES));
         if (!others.serve(transaction, name)) {
-            throw new WorkerFaultException("a push in once is a row of ftq_outbox, but no relay is known to serve this database; "
-                    + (runs ? lacking : remedy));
+            throw new WorkerFaultException(
+                    "a push in once is a row of ftq_outbox, but no relay is known to serve this database; "
+                            + (runs ? lacking : remedy));
         }
+    }
+
+    /** Returns whether the relay has found its tables in the database of this connection. */
+    boolean isOf(Connection transaction) throws SQLException {
+        String url = Statements.urlOf(transaction);
+        return table.statements()
+                .found()
+                .filter(found -> found.url().equals(url))
+                .isPresent();
     }
 
     /** Returns empty if the relay has found no tables, or if the connection leads to another database. */
@@ -368,7 +382,9 @@ public final class OutboxRelay implements AutoCloseable {
             cause = grantFor((RejectedException) e);
         }
         // The class 42 has missing tables and privileges.
-        if (denied || (e instanceof SQLException sql && String.valueOf(sql.getSQLState()).startsWith("42"))) {
+        if (denied
+                || (e instanceof SQLException sql
+                        && String.valueOf(sql.getSQLState()).startsWith("42"))) {
             lack = table.statements().found().isPresent() ? cause : null;
             role.restart();
         }
@@ -389,7 +405,10 @@ public final class OutboxRelay implements AutoCloseable {
                 : "NAME";
         return "the outbox relay lacks rights on its queue, so it moves no rows: "
                 + refusal.rejection().withoutStep().hint() + "; run: ftq access grant "
-                + ShellWord.operands(identity, "read,push,take,manage", table.lastCheckpointQueue().orElseThrow());
+                + ShellWord.operands(
+                        identity,
+                        "read,push,take,manage",
+                        table.lastCheckpointQueue().orElseThrow());
     }
 
     /** Lets the thread move the last rows for at most 2 seconds, and ends it. Call it before closing the client and the database. */
@@ -408,7 +427,8 @@ public final class OutboxRelay implements AutoCloseable {
         try {
             for (OutboxRelay relay : relays) {
                 if (!relay.isUnused()) {
-                    TimeUnit.NANOSECONDS.timedJoin(relay.thread, endNanos - Clock.system().monotonicNanos());
+                    TimeUnit.NANOSECONDS.timedJoin(
+                            relay.thread, endNanos - Clock.system().monotonicNanos());
                 }
             }
         } catch (InterruptedException e) {

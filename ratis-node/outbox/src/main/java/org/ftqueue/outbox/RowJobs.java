@@ -13,17 +13,37 @@ import org.ftqueue.api.Label;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 
-/** The column {@code jobs} of {@code ftq_once}: a line for each job that has used the row, with its idempotency key and URL-encoded queue. */
+/**
+ * The column {@code jobs} of {@code ftq_once}: a line for each job that has used the row, with its idempotency key and URL-encoded queue.
+ * A further line names the cluster of those jobs. It has the form of a job that no cluster has, so earlier releases take it for ended.
+ */
 record RowJobs(String text) {
+    /** Begins the line of a cluster, and is followed by its {@link org.ftqueue.api.SentReport#setId}. */
+    static final String CLUSTER = "2147483647-0@";
+
     private static final int MAX_JOBS = 100;
     private static final Pattern LINE = Pattern.compile("(([^@]+)@[0-9]+) (.+)");
 
     /** One line. */
     record Job(String idempotencyKey, ItemId id, Label queue) {}
 
+    /** Returns the lines of one job. Blocks, and throws the client's exceptions, until the cluster has told its id. */
     static RowJobs of(WorkItem item) {
-        String queue = JobRun.of(item).queue().toString();
-        return new RowJobs(item.idempotencyKey() + " " + URLEncoder.encode(queue, StandardCharsets.UTF_8));
+        JobRun run = JobRun.of(item);
+        String queue = " " + URLEncoder.encode(run.queue().toString(), StandardCharsets.UTF_8);
+        String cluster = run.hasReliableKey()
+                ? "\n" + keyOfCluster(run.states().namedReport().setId()) + queue
+                : "";
+        return new RowJobs(item.idempotencyKey() + queue + cluster);
+    }
+
+    static String keyOfCluster(long setId) {
+        return CLUSTER + setId;
+    }
+
+    /** Returns whether a job of another cluster than this one has used the row. */
+    boolean namesOtherClusterThan(long setId) {
+        return text.lines().anyMatch(line -> line.startsWith(CLUSTER) && !line.startsWith(keyOfCluster(setId) + " "));
     }
 
     /** Returns whether the job with this idempotency key has committed the row's effect. */
@@ -35,15 +55,20 @@ record RowJobs(String text) {
     RowJobs plus(RowJobs one) {
         List<String> lines = new ArrayList<>(
                 Stream.concat(text.lines(), one.text.lines()).distinct().toList());
-        if (lines.size() > MAX_JOBS) {
-            lines.remove(1);
+        List<String> jobs =
+                lines.stream().filter(line -> !line.startsWith(CLUSTER)).toList();
+        if (jobs.size() > MAX_JOBS) {
+            lines.remove(jobs.get(1));
         }
         return new RowJobs(String.join("\n", lines));
     }
 
     /** Throws {@link IllegalArgumentException} if a line is malformed, or has no queue. */
     List<Job> list() {
-        return text.lines().map(RowJobs::job).toList();
+        return text.lines()
+                .filter(line -> !line.startsWith(CLUSTER))
+                .map(RowJobs::job)
+                .toList();
     }
 
     private static Job job(String line) {

@@ -14,18 +14,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.ftqueue.api.OutcomeUnknownException;
-import org.ftqueue.api.SentReport;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.JobStates;
 import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.wire.OneLine;
 
 /**
- * Sends the pushes that no run will send, for one client: when a worker starts, each minute, and when the last worker ends. It visits the
- * {@link KnownDatabases}, and each table that a call of once has used. It deletes old rows only in the latter, since only a call tells to
- * which cluster a table belongs. Thread-safe.
+ * Looks after {@code ftq_once} for one client. It deletes old rows in each table that a call of once has used. There and in the
+ * {@link KnownDatabases} it sends the {@link StoredPushes}: when a worker starts, each minute, and when the last worker ends. Thread-safe.
  */
 final class Sweeper {
     static final System.Logger LOG = System.getLogger(Once.class.getName());
@@ -50,15 +47,11 @@ final class Sweeper {
     private final RareWarning undeleted = new RareWarning(Duration.ofHours(1));
     private final RareWarning failures = new RareWarning(Duration.ofHours(1));
 
-    /** Confined to the thread. */
-    private boolean warnedOfUnnamed;
-
     /** A table that a call has used. */
     private static final class Used {
         final TablePlace place;
         volatile OnceDatabase database;
         volatile long pauseMillis = LONGEST_PAUSE_MILLIS;
-        final AtomicBoolean hasPushes = new AtomicBoolean();
         /** The sweeper's thread has no tenant, and has not reached the table. */
         final AtomicBoolean needsCaller = new AtomicBoolean();
 
@@ -85,52 +78,41 @@ final class Sweeper {
 
     // ---- when
 
-    /** Begins the rounds of each minute, unless they run. Does not block. */
-    void start() {
-        if (started.compareAndSet(false, true)) {
-            repeat(LONGEST_PAUSE_MILLIS, () -> hasWorker() && visitKnown(), () -> LONGEST_PAUSE_MILLIS);
-        }
-    }
-
-    /** As {@link #start}, with a round now. */
+    /** Visits the known databases now, and each minute from now on. Does not block. */
     void soon() {
-        start();
+        if (started.compareAndSet(false, true)) {
+            repeat(
+                    LONGEST_PAUSE_MILLIS,
+                    () -> {
+                        if (hasWorker()) {
+                            visitKnown();
+                        }
+                        return false;
+                    },
+                    () -> LONGEST_PAUSE_MILLIS);
+        }
         if (roundWaits.compareAndSet(false, true)) {
             thread.execute(() -> {
                 roundWaits.set(false);
-                if (visitKnown()) {
-                    soon();
-                }
+                visitKnown();
             });
         }
     }
 
-    /** Blocks for a bounded time. Without this round, a short-lived worker would leave its rows unconfirmed. */
-    void atTheEnd() {
-        round().completeOnTimeout(null, AT_THE_END_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
+    /** As {@link #round}, and the future completes after a bounded time. A short-lived worker would else leave the pushes of its jobs. */
+    CompletableFuture<Void> lastRound() {
+        return round().completeOnTimeout(null, AT_THE_END_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Visits all tables until no rows are due. */
+    /** Visits the known databases. */
     CompletableFuture<Void> round() {
-        return CompletableFuture.runAsync(
-                () -> {
-                    boolean more;
-                    do {
-                        more = false;
-                        for (Used table : used.values()) {
-                            more |= table.hasPushes.get() && reaches(table) && sweep(table.database);
-                        }
-                    } while (visitKnown() || more);
-                },
-                thread);
+        return CompletableFuture.runAsync(this::visitKnown, thread);
     }
 
     /** Notes the table of a call, and the {@code keep} of its row. Does not block. */
-    void used(DataSource source, TablePlace place, Duration keep, boolean pushes) {
+    void used(DataSource source, TablePlace place, Duration keep) {
         if (used.size() >= MOST_USED && !used.containsKey(place)) {
-            failures.accept(
-                    "once has used more than " + MOST_USED + " tables, so " + place + " is swept only if it is named");
+            failures.accept("once has used more than " + MOST_USED + " tables, so the old rows of " + place + " stay");
             return;
         }
         Used fresh = new Used(source, place);
@@ -140,9 +122,6 @@ final class Sweeper {
         table.pauseMillis = Math.max(SHORTEST_PAUSE_MILLIS, pause);
         if (table.equals(fresh)) {
             repeat(0, () -> reaches(table) && clean(table), () -> table.pauseMillis);
-        }
-        if (pushes && !table.hasPushes.getAndSet(true)) {
-            thread.execute(() -> warnIfUnnamed(place));
         }
     }
 
@@ -163,7 +142,7 @@ final class Sweeper {
         }
     }
 
-    private boolean hasWorker() {
+    boolean hasWorker() {
         return RunningWorkers.clusters().stream().map(Sweeper::of).anyMatch(this::equals);
     }
 
@@ -174,7 +153,7 @@ final class Sweeper {
         try {
             reached = !cluster.isClosed()
                     && table.database.autoCommitted(found ->
-                            found.place().equals(table.place) && found.due(0).isEmpty());
+                            found.place().equals(table.place) && found.due(0, 0).isEmpty());
         } catch (SQLException | RuntimeException reportedByTheCaller) {
             reached = false;
         }
@@ -183,67 +162,43 @@ final class Sweeper {
     }
 
     /** Connects to no database if the cluster has seen no once. */
-    private boolean visitKnown() {
-        AtomicBoolean more = new AtomicBoolean();
+    private void visitKnown() {
         for (KnownDatabases.Known known : KnownDatabases.all()) {
             attempt(() -> {
-                SentReport report = cluster.recentReport();
-                if (report.setId() != 0) {
-                    // After a restore, the confirmed rows count too.
-                    long from = report.era() == 0 ? OwedRows.UNCONFIRMED : 0;
-                    known.forEachTable("check_at_ms >= ?", from, table -> more.compareAndSet(false, sweep(table)));
+                if (cluster.setId() != 0) {
+                    known.forEachTable("check_at_ms >= ?", StoredPushes.UNCONFIRMED, this::sweep);
                 }
                 return false;
             });
-        }
-        return more.get();
-    }
-
-    private void warnIfUnnamed(TablePlace place) {
-        if (!warnedOfUnnamed
-                && KnownDatabases.all().stream().noneMatch(known -> attempt(() -> known.names(place)))
-                && !cluster.isClosed()) {
-            warnedOfUnnamed = true;
-            String schema = OneLine.of(place.schema());
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "once stores pushes in " + place + ", where a new worker would not look after a crash;"
-                            + " before the worker starts, call Once.addDatabase(dataSource"
-                            + (schema.isEmpty()
-                                    ? ")"
-                                    : ", \"" + schema + "\"), or in Spring set ftqueue.once.schemas=" + schema)
-                            + ". This is logged once");
         }
     }
 
     // ---- what
 
-    /** A row that stays is due again at once, so that it is not hidden from a worker or relay with more rights. */
-    private boolean sweep(OnceDatabase table) {
+    private void sweep(OnceDatabase table) {
         LockSupport.parkNanos(table.schema().isEmpty() ? 0 : BETWEEN_TABLES_NANOS);
-        return attempt(() -> {
-            boolean scansOn = new RestoreScan(table, cluster).round();
-            return new OwedSweep(table, cluster, 0, unsent).round() || scansOn;
+        attempt(() -> {
+            new StoredPushes(table, cluster).sweep(unsent);
+            return false;
         });
     }
 
     private boolean clean(Used table) {
-        boolean more = sweep(table.database);
+        sweep(table.database);
         return attempt(new OnceCleanup(
-                        table.database,
-                        cluster,
-                        reason -> warn(undeleted, "old rows of ftq_once are not deleted for now: " + reason))::round)
-                || more;
+                table.database,
+                cluster,
+                reason -> warn(undeleted, "old rows of ftq_once are not deleted for now: " + reason))::round);
     }
 
     private boolean attempt(Visit visit) {
         try {
             return !cluster.isClosed() && visit.run();
         } catch (UnavailableException | OutcomeUnknownException | WorkerFaultException e) {
-            // The worker reports an outage, and a database that once does not support owes nothing.
-            LOG.log(System.Logger.Level.DEBUG, "no pushes of ended jobs are sent", e);
+            // The worker reports an outage, and a database that once does not support has no rows.
+            LOG.log(System.Logger.Level.DEBUG, "ftq_once is not visited", e);
         } catch (SQLException | RuntimeException e) {
-            warn(failures, "old rows, and any pushes that ended jobs owe, wait in ftq_once: " + e.getMessage());
+            warn(failures, "old rows, and any pushes of earlier releases, wait in ftq_once: " + e.getMessage());
         }
         return false;
     }

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.List;
@@ -46,10 +44,7 @@ public abstract class OnceCases {
         Once once = Once.in(database());
         scenario.run(
                 database(),
-                (item, name, key, effect) -> (key == null
-                                ? once
-                                : (key.endsWith("!") ? once.withPushOnce() : once).withKey(key))
-                        .run(item, name, effect));
+                (item, name, key, effect) -> (key == null ? once : once.withKey(key)).run(item, name, effect));
     }
 
     @ParameterizedTest
@@ -106,8 +101,9 @@ public abstract class OnceCases {
     }
 
     @Test
-    void aRollbackToASavepointDropsItsPushes() throws SQLException {
+    void inTheKitARollbackToASavepointDropsItsPushesWithoutAnOutbox() throws SQLException {
         OnceScenario.prepare(database());
+        Sql.run(database(), "DROP TABLE ftq_outbox");
         ftq.push("jobs", "a");
         ftq.push("next", "earlier");
         ftq.client()
@@ -119,6 +115,9 @@ public abstract class OnceCases {
                             item.push("next", "undone");
                             connection.rollback(savepoint);
                             item.push("next", "after");
+                            savepoint = connection.setSavepoint();
+                            item.push("next", "undone at the end");
+                            connection.rollback(savepoint);
                             return null;
                         }));
         ftq.runDueJobs();
@@ -129,69 +128,12 @@ public abstract class OnceCases {
     }
 
     @Test
-    void aPreparedStatementThatRollsBackDropsPushes() throws SQLException {
-        checkSavepointsInSql((connection, sql) -> {
-            try (PreparedStatement statement = connection.prepareStatement(sql)) {
-                statement.execute();
-            }
-        });
-    }
-
-    @Test
     void aMissingTableIsNoErrorForTheSweep() throws SQLException {
         OnceScenario.prepare(database());
         boolean before = new OnceDatabase(database()).autoCommitted(OnceTable::exists);
         Sql.run(database(), "DROP TABLE ftq_once");
         boolean after = new OnceDatabase(database()).autoCommitted(OnceTable::exists);
         assertThat(List.of(before, after)).containsExactly(true, false);
-    }
-
-    @Test
-    void aSavepointThatIsSetAgainUnseenDropsNoEarlierPush() throws SQLException {
-        OnceScenario.prepare(database());
-        ftq.push("jobs", "a");
-        ftq.create("next");
-        ftq.client()
-                .work(
-                        "jobs",
-                        item -> Once.run(database(), item, "book", connection -> {
-                            Sql.run(connection, "SAVEPOINT line");
-                            item.push("next", book(connection, 1));
-                            Sql.run(connection, "/* the second */ SAVEPOINT line");
-                            Sql.run(connection, "ROLLBACK TO SAVEPOINT line");
-                            return null;
-                        }));
-        ftq.runDueJobs();
-
-        assertThat(balance(database())).isOne();
-        assertThat(ftq.texts("next")).containsExactly("1");
-    }
-
-    protected interface Sender {
-        void send(Connection connection, String sql) throws SQLException;
-    }
-
-    protected final void checkSavepointsInSql(Sender sender) throws SQLException {
-        OnceScenario.prepare(database());
-        ftq.push("jobs", "a");
-        ftq.create("next");
-        ftq.client()
-                .work(
-                        "jobs",
-                        item -> Once.run(database(), item, "book", connection -> {
-                            for (int cents : List.of(1, 2, 4)) {
-                                sender.send(connection, "SAVEPOINT Line");
-                                item.push("next", book(connection, cents));
-                                sender.send(
-                                        connection,
-                                        cents == 2 ? "rollback to savepoint line" : "RELEASE SAVEPOINT line");
-                            }
-                            return null;
-                        }));
-        ftq.runDueJobs();
-
-        assertThat(balance(database())).isEqualTo(5);
-        assertThat(ftq.texts("next")).containsExactly("1", "4");
     }
 
     /** Starts a worker of the queue {@code jobs}. */

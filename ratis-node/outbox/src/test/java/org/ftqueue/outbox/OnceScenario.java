@@ -3,6 +3,9 @@ package org.ftqueue.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -28,11 +31,14 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.RetryFromStart;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.JobRun;
 import org.ftqueue.client.JobStates;
 import org.ftqueue.client.PermanentFailureException;
+import org.ftqueue.client.RelayAccess;
+import org.ftqueue.client.RunPolicy;
 import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
@@ -40,7 +46,7 @@ import org.ftqueue.client.WorkOptions;
 import org.ftqueue.testing.InMemoryFtq;
 import org.ftqueue.wire.queue.JobOps;
 
-/** Runs one scenario of {@code once-scenarios.txt} on the test kit. */
+/** Runs one scenario of {@code once-scenarios.txt} on the test kit's cluster, with a real outbox. */
 public final class OnceScenario {
     private static final String QUEUE = "jobs é+%";
     private static final QueueRef JOBS = QueueRef.of(Label.of(QUEUE));
@@ -48,10 +54,12 @@ public final class OnceScenario {
 
     private final List<String> lines;
     private final Map<String, ItemId> ids = new HashMap<>();
+    private final Map<String, String> keys = new HashMap<>();
     private final Map<String, String> lastRun = new HashMap<>();
     private InMemoryFtq ftq;
     private DataSource database;
     private Implementation once;
+    private OutboxRelay relay;
     private JobStates states;
     private String script;
     private int calls;
@@ -71,13 +79,21 @@ public final class OnceScenario {
                 .map(OnceScenario::new);
     }
 
-    /** Makes an empty {@code ftq_once}, and an account with a balance of 0. */
+    /** Lets a run in the test kit write to the outbox, as that of a worker does. */
+    public static void asInAWorker(WorkItem item) throws ReflectiveOperationException {
+        Method setPolicy = JobRun.class.getDeclaredMethod("setPolicy", RunPolicy.class);
+        setPolicy.setAccessible(true);
+        setPolicy.invoke(JobRun.of(item), RunPolicy.OF_A_WORKER);
+    }
+
+    /** Makes an empty {@code ftq_once} and outbox, and an account with a balance of 0. */
     public static void prepare(DataSource database) throws SQLException {
         Sql.run(database, "DROP TABLE IF EXISTS ftq_once");
         Sql.run(database, "DROP TABLE IF EXISTS account");
         Sql.run(database, "CREATE TABLE account (balance BIGINT)");
         Sql.run(database, "INSERT INTO account VALUES (0)");
         Once.createTable(database);
+        Sql.run(database, "DELETE FROM ftq_outbox");
     }
 
     /** Adds to the balance, and returns the amount as JSON. */
@@ -96,7 +112,7 @@ public final class OnceScenario {
     public static List<String> age(DataSource database, JobStates states, long days) throws SQLException {
         Sql.run(database, "UPDATE ftq_once SET check_at_ms = check_at_ms - " + TimeUnit.DAYS.toMillis(days));
         List<String> problems = new ArrayList<>();
-        new OwedSweep(new OnceDatabase(database), states, 0, refusal -> {}).round();
+        new StoredPushes(new OnceDatabase(database), states).sweep(refusal -> {});
         new OnceCleanup(new OnceDatabase(database), states, problems::add).round();
         return problems;
     }
@@ -112,6 +128,9 @@ public final class OnceScenario {
         prepare(database);
         try (InMemoryFtq kit = new InMemoryFtq()) {
             ftq = kit;
+            states = RelayAccess.statesOf(ftq.client());
+            relay = new OutboxRelay(database, ftq.client());
+            flush();
             ftq.create("next", "follow-ups", "parked");
             ftq.keepDone(QUEUE, Duration.ofDays(1));
             ftq.client().work(WorkOptions.of(QUEUE), this::handle, new WorkListener() {
@@ -123,6 +142,14 @@ public final class OnceScenario {
             for (String line : lines.subList(1, lines.size())) {
                 step(line.split(" ", 2)[0], line.split(" ", 2)[1]);
             }
+        }
+    }
+
+    private void flush() throws SQLException {
+        try {
+            relay.flush();
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
         }
     }
 
@@ -162,11 +189,19 @@ public final class OnceScenario {
                 ftq.client()
                         .call(JobOps.RETRY_FROM_START, new RetryFromStart(JOBS, List.of(ids.get(rest))))
                         .join();
-            case "owe" ->
+            case "owe" -> {
+                long setId = words[1].equals("own") ? states.namedReport().setId() : 1;
                 Sql.run(
                         database,
-                        "INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) SELECT job_key, 'ftq.pushes 0000000000000001 00000001 0000000000000007 0000000000000001', jobs, ?, 0, 4611686018427387904 FROM ftq_once",
-                        (Object) HexFormat.of().parseHex(words[1] + "0000000000000007"));
+                        "INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) VALUES (?, ?, ?, ?, 604800000, ?)",
+                        keys.get(words[0]),
+                        "ftq.pushes 0000000000000001 00000001 0000000000000007 %016x".formatted(setId),
+                        lineOf(words[0]),
+                        HexFormat.of().parseHex(words[2] + "0000000000000007"),
+                        StoredPushes.UNCONFIRMED);
+            }
+            case "claim" ->
+                Sql.run(database, "UPDATE ftq_once SET jobs = ? WHERE job_key = ?", lineOf(words[0]), words[1]);
             case "load" -> load(rest);
             case "sql" -> Sql.run(database, rest);
             case "store" ->
@@ -183,6 +218,10 @@ public final class OnceScenario {
             }
             default -> throw new AssertionError("unknown step " + verb);
         }
+    }
+
+    private String lineOf(String job) {
+        return keys.get(job) + " " + URLEncoder.encode(QUEUE, StandardCharsets.UTF_8);
     }
 
     private void load(String release) throws SQLException {
@@ -215,13 +254,16 @@ public final class OnceScenario {
         script = text;
         lastRun.clear();
         assertThat(ftq.runDueJobs()).isOne();
+        // The first call starts a cleanup, which must not run beside the next step.
+        Sweeper.of(states).round().join();
         QueuedItem status = ftq.client().status(JOBS, id).join();
+        keys.put(job, status.idempotencyKey());
         lastRun.put("state", status.state().word());
         lastRun.put("result", status.result().map(Item::text).orElse(""));
     }
 
-    private void handle(WorkItem item) {
-        states = JobRun.of(item).states();
+    private void handle(WorkItem item) throws ReflectiveOperationException {
+        asInAWorker(item);
         for (Matcher call = CALL.matcher(script); call.find(); ) {
             String actions = call.group(4);
             if (actions == null) {
@@ -250,6 +292,15 @@ public final class OnceScenario {
                 case "book" -> book(connection, Long.parseLong(words[1]));
                 case "push" -> item.push("next", words[1]);
                 case "member" -> item.pushToBatch("next", words[1]);
+                case "batch" -> {
+                    Label name = Label.of("own");
+                    item.openBatch(new BatchDefinition(name, Label.of("follow-ups"), Item.of("f")));
+                    item.push(new QueueCommand.Push(
+                            QueueRef.of(Label.of("next")), List.of(Item.of(words[1])), PushOptions.NONE.inBatch(name)));
+                    item.closeBatch(name);
+                }
+                case "mark" -> Sql.run(connection, "SAVEPOINT s");
+                case "undo" -> Sql.run(connection, "ROLLBACK TO SAVEPOINT s");
                 case "result" -> item.result(words[1]);
                 case "value" -> value = words[1];
                 case "not-json" -> value = "booked";
@@ -264,6 +315,9 @@ public final class OnceScenario {
     }
 
     private void expect(String[] fact) throws SQLException {
+        if (fact[0].equals("next") || fact[0].equals("outbox")) {
+            flush();
+        }
         Object found = switch (fact[0]) {
             case "balance" -> balance(database);
             case "calls" -> calls;
@@ -272,9 +326,11 @@ public final class OnceScenario {
                 Sql.run(database, "SELECT count(*) FROM ftq_once WHERE name NOT LIKE 'ftq.%'")
                         .get(0);
             case "owed" ->
-                Sql.run(database, "SELECT count(*) FROM ftq_once WHERE check_at_ms >= " + OwedRows.UNCONFIRMED)
+                Sql.run(database, "SELECT count(*) FROM ftq_once WHERE check_at_ms >= " + StoredPushes.UNCONFIRMED)
                         .get(0);
             case "next" -> String.join(",", ftq.texts("next"));
+            case "outbox" ->
+                Sql.run(database, "SELECT count(*) FROM ftq_outbox").get(0);
             case "outcome" -> outcome();
             default -> lastRun.get(fact[0]);
         };

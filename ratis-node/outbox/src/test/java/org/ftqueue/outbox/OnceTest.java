@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
 
-import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,12 +12,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.ftqueue.client.JobRun;
-import org.ftqueue.client.RunPolicy;
 import org.ftqueue.testing.InMemoryFtq;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +65,7 @@ class OnceTest extends OnceCases {
         });
         assertThat(ftq.runDueJobsTwice()).isOne();
         assertThat(balance(database())).isEqualTo(205);
-        assertThat(ftq.texts("next")).containsExactly("before", "inside");
+        assertThat(ftq.texts("next")).containsExactly("inside", "before");
     }
 
     @Test
@@ -88,65 +83,25 @@ class OnceTest extends OnceCases {
     }
 
     @Test
-    void aRepeatedRunReadsTheDatabaseThatItsFrameworkChooses() throws SQLException {
-        JdbcDataSource withoutTable = new JdbcDataSource();
-        withoutTable.setURL("jdbc:h2:mem:primary");
-        Once once = Once.inNamed(withoutTable).through(new OnceTransactions() {
-            @Override
-            public void commit(Steps steps) throws Exception {
-                new JdbcTransactions(database()).commit(steps);
-            }
-
-            @Override
-            public boolean gatesResults() {
-                return false;
-            }
-        });
+    void aPushThroughTheClientInsideItIsRefused() throws SQLException {
         ftq.push("jobs", "a");
+        ftq.create("next");
         ftq.client().work("jobs", item -> {
-            // The kit's policy never reads on a connection of its own.
-            Method setPolicy = JobRun.class.getDeclaredMethod("setPolicy", RunPolicy.class);
-            setPolicy.setAccessible(true);
-            setPolicy.invoke(JobRun.of(item), RunPolicy.OF_A_WORKER);
-            once.run(item, "book", connection -> book(connection, 5));
-            if (item.deliveries() == 1) {
-                throw new IllegalStateException("after the commit");
+            try {
+                Once.run(database(), item, "book", connection -> {
+                    book(connection, 5);
+                    ftq.push("next", "inside");
+                    return null;
+                });
+            } finally {
+                ftq.push("next", "after");
             }
         });
         ftq.runDueJobs();
-        ftq.advance(Duration.ofHours(1));
-        ftq.runDueJobs();
-        assertThat(ftq.items("jobs")).isEmpty();
-        assertThat(balance(database())).isEqualTo(5);
-    }
 
-    @Test
-    void aPushThroughTheClientInsideItGetsOneWarning() {
-        ftq.push("jobs", "outside", "inside", "inside");
-        ftq.client().work("jobs", item -> {
-            Once.run(database(), item, "book", connection -> {
-                if (item.text().equals("inside")) {
-                    ftq.push("next", "direct");
-                }
-                return null;
-            });
-            ftq.push("next", "after");
-        });
-        List<String> lines = new CopyOnWriteArrayList<>();
-        Logger log = Logger.getLogger("org.ftqueue.client.FtqClient");
-        log.setFilter(line -> !lines.add(line.getMessage()));
-        try {
-            ftq.runDueJobs();
-        } finally {
-            log.setFilter(null);
-        }
-
-        assertThat(ftq.texts("next")).hasSize(5);
-        assertThat(lines)
-                .filteredOn(line -> line.contains("call item.push"))
-                .singleElement()
-                .asString()
-                .contains("item 1-1 ");
+        assertThat(ftq.texts("next")).containsExactly("after");
+        assertThat(ftq.items("jobs").get(0).failure().orElseThrow().reason()).contains("call item.push");
+        assertThat(balance(database())).isZero();
     }
 
     @Test

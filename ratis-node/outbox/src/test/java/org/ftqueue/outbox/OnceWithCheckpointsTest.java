@@ -1,7 +1,6 @@
 package org.ftqueue.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.ftqueue.outbox.OnceScenario.balance;
 import static org.ftqueue.outbox.OnceScenario.book;
 
@@ -10,19 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.ftqueue.api.BatchDefinition;
-import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
-import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.PushOptions;
-import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.JobRun;
-import org.ftqueue.client.RelayAccess;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.testing.InMemoryFtq;
 import org.h2.jdbcx.JdbcDataSource;
@@ -32,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pushes of an effect go once, whichever checkpoint or acknowledgement carries them. */
+/** The pushes of an effect go once, whatever the checkpoints and steps around it do. */
 class OnceWithCheckpointsTest {
     private final InMemoryFtq ftq = new InMemoryFtq();
     private final JdbcDataSource database = new JdbcDataSource();
@@ -87,25 +77,6 @@ class OnceWithCheckpointsTest {
     }
 
     @Test
-    void aThousandEffectsTakeAFewBytes() throws SQLException {
-        ftq.client().work("jobs", item -> {
-            for (int page = 0; page < 1_000; page++) {
-                once(item, "page-" + page);
-                if (page % 10 == 0) {
-                    item.checkpoint("page", "" + page);
-                }
-            }
-            failInDelivery(1, item);
-        });
-        ftq.runDueJobs();
-        assertThat(ftq.items("jobs").get(0).saved().all().toString()).hasSizeLessThan(60);
-        ftq.advance(Duration.ofHours(1));
-        ftq.runDueJobs();
-        assertThat(ftq.texts("next")).hasSize(1_000).doesNotHaveDuplicates();
-        assertThat(balance(database)).isEqualTo(1_000);
-    }
-
-    @Test
     void aCommittedEffectKeepsItsPushesWhenItsStepThrows() {
         ftq.client().work("jobs", item -> {
             try {
@@ -142,97 +113,17 @@ class OnceWithCheckpointsTest {
     }
 
     @Test
-    void pushesThatFillSeveralRequestsArriveInOrderInOneRun() {
-        ftq.client().work("jobs", item -> {
-            for (int row = 0; row < 2_100; row++) {
-                if (row < 1_200) {
-                    once(item, "" + row);
-                } else {
-                    item.push(new QueueCommand.Push(
-                            QueueRef.of(Label.of("next")), List.of(Item.of(row)), PushOptions.NONE.expiringAfter(row)));
-                }
-                if (row == 400) {
-                    assertThat(ftq.texts("next")).isEmpty();
-                }
-            }
-        });
-
-        assertThat(ftq.runDueJobs()).isOne();
-        assertThat(ftq.texts("next"))
-                .isEqualTo(IntStream.range(0, 2_100).mapToObj(Integer::toString).toList());
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aBatchThatIsPartlyOutsideTheEffectGetsAllItsMembers(boolean closesInside) {
+    void anEffectCannotCloseABatchAheadOfTheMembersOfItsRun() {
         Label name = Label.of("b");
-        QueueCommand.Push member = new QueueCommand.Push(
-                QueueRef.of(Label.of("next")), List.of(Item.of(1)), PushOptions.NONE.inBatch(name));
         ftq.client().work("jobs", item -> {
             item.openBatch(new BatchDefinition(name, Label.of("next"), Item.of("follow-up")));
-            item.push(member);
             Once.run(database, item, "a", connection -> {
-                item.push(member);
-                if (closesInside) {
-                    item.closeBatch(name);
-                }
+                item.closeBatch(name);
                 return null;
             });
-            failInDelivery(1, item);
-            if (!closesInside) {
-                item.closeBatch(name);
-            }
-        });
-
-        ftq.runDueJobs();
-        assertThat(ftq.client().batches().show(name).join().pending()).isOne();
-        ftq.advance(Duration.ofHours(1));
-        ftq.runDueJobs();
-
-        assertThat(ftq.client().batches().show(name).join())
-                .returns(2L, BatchInfo::pending)
-                .returns(BatchInfo.State.CLOSED, BatchInfo::state);
-    }
-
-    @Test
-    void aRelaySendsWhatACancelledJobOwes() throws SQLException {
-        ftq.client().destroy(QueueRef.of(Label.of("next")), false).join();
-        ftq.client().work("jobs", item -> {
-            once(item, "owed");
-            ftq.client().cancel(item.queue(), List.of(item.id())).join();
         });
         ftq.runDueJobs();
-        ftq.create("next");
-        Outbox.createTables(database);
-
-        try (OutboxRelay relay = new OutboxRelay(database, ftq.client())) {
-            relay.start();
-            await().untilAsserted(() -> assertThat(ftq.texts("next")).containsExactly("owed"));
-        }
-    }
-
-    @Test
-    void pushesThatTheClusterMayHaveForgottenAreNotSentAgain() throws SQLException {
-        ftq.client().work("jobs", item -> once(item, "sent"));
-        ftq.runDueJobs();
-        ftq.advance(Duration.ofHours(1));
-        ftq.create("other");
-        QueueCommand push = new QueueCommand.Push(QueueRef.of(Label.of("other")), List.of(Item.of(1)));
-        for (long first = 1; first <= 20_000; first += 500) {
-            ftq.client()
-                    .transaction(LongStream.range(first, first + 500)
-                            .boxed()
-                            .flatMap(each -> Stream.of(new SendOnce(2 * each, 1, false), push))
-                            .toList())
-                    .join();
-        }
-        // The kit's clock is not the database's.
-        Sql.run(database, "UPDATE ftq_once SET check_at_ms = " + OwedRows.UNCONFIRMED + " WHERE name <> 'sent'");
-
-        OnceScenario.age(database, RelayAccess.statesOf(ftq.client()), 0);
-
-        assertThat(ftq.texts("next")).containsExactly("sent");
-        assertThat(Sql.run(database, "SELECT max(check_at_ms) FROM ftq_once")).containsExactly("" + OwedRows.UNDECIDED);
+        assertThat(ftq.items("jobs").get(0).failure().orElseThrow().reason()).contains("close it after once");
     }
 
     @Test
@@ -280,7 +171,7 @@ class OnceWithCheckpointsTest {
             ftq.client().cancel(item.queue(), List.of(item.id())).join();
         });
         ftq.runDueJobs();
-        for (String rows : List.of("2", "1", "0")) {
+        for (String rows : List.of("1", "0")) {
             OnceScenario.age(database, runs.get(0).states(), 8);
             assertThat(Sql.run(database, "SELECT count(*) FROM ftq_once")).containsExactly(rows);
         }

@@ -77,7 +77,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
                 if (target.equals(withoutTenant)) {
                     Once.addDatabase(target, schemas);
                 } else {
-                    Once.addForSweep(target, schemas);
+                    Once.addDatabase(target, schemas);
                 }
             }
         });
@@ -163,7 +163,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
                 worker.onceKey().filter(text -> !text.isEmpty()).map(new SpelExpressionParser()::parseExpression);
         String name = key.isPresent() ? worker.queue().toString() : WHOLE_JOB;
         Once kept = Once.inNamed(database).withKeep(properties.once().keep());
-        Once settings = worker.pushOnce() ? kept.withPushOnce() : kept;
+        Once settings = kept;
         int transactionOrder = beans.getBeanProvider(BeanFactoryTransactionAttributeSourceAdvisor.class).stream()
                 .mapToInt(Ordered::getOrder)
                 .max()

@@ -1,17 +1,14 @@
 package org.ftqueue.client;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.Randomness;
 
@@ -47,7 +44,7 @@ public final class SteppedWorkers {
 
     private WorkLoop newLoop(Requests owner, WorkOptions options, WorkHandler given, WorkListener listener) {
         WorkHandler handler = item -> {
-            RunPolicy policy = new KitPolicy(item.run());
+            RunPolicy policy = new KitPolicy();
             for (int runs = twice ? 2 : 1; runs > 0; runs--) {
                 item.run().restart(policy);
                 given.handle(item);
@@ -65,13 +62,6 @@ public final class SteppedWorkers {
     }
 
     private final class KitPolicy implements RunPolicy {
-        private final JobRun run;
-        private final Map<Object, List<QueueCommand>> owedByEffect = new ConcurrentHashMap<>();
-
-        KitPolicy(JobRun run) {
-            this.run = run;
-        }
-
         /** Handlers run one at a time. */
         @Override
         public boolean waitsAtCheckpoints() {
@@ -93,14 +83,6 @@ public final class SteppedWorkers {
         @Override
         public boolean commitsAreShared() {
             return false;
-        }
-
-        /** A second call of the handler has these pushes in the same order as the first. */
-        @Override
-        public List<QueueCommand> owedBy(Object effect, List<QueueCommand> committed) {
-            List<QueueCommand> owed = owedByEffect.computeIfAbsent(effect, first -> committed);
-            run.output().remove(entry -> entry.commands().equals(owed));
-            return owed;
         }
     }
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.outbox.UnsentCalls;
-import org.ftqueue.outbox.UnsentCalls.Call;
-import org.ftqueue.outbox.UnsentCalls.State;
+import org.ftqueue.outbox.StoredPushes;
+import org.ftqueue.outbox.StoredPushes.Call;
+import org.ftqueue.outbox.StoredPushes.State;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
@@ -76,7 +76,7 @@ final class UnsentCommand extends ShellCommand {
         DatabaseUrl url = options.url(shell.environment().variables());
         shell.raftCluster("'outbox unsent'");
         try (Database database = Database.of(url, shell)) {
-            UnsentCalls unsent = new UnsentCalls(database, shell.client());
+            StoredPushes unsent = new StoredPushes(database, shell.client());
             List<Call> calls = ids.isEmpty() ? unsent.list(id -> true, MOST_LISTED) : named(unsent);
             if (send || drop) {
                 return repair(shell, unsent, calls);
@@ -95,7 +95,7 @@ final class UnsentCommand extends ShellCommand {
         }
     }
 
-    private List<Call> named(UnsentCalls unsent) throws SQLException {
+    private List<Call> named(StoredPushes unsent) throws SQLException {
         Set<String> missing = new LinkedHashSet<>(ids);
         List<Call> calls = unsent.list(missing::contains, missing.size());
         calls.forEach(call -> missing.remove(call.id()));
@@ -108,7 +108,7 @@ final class UnsentCommand extends ShellCommand {
         return calls;
     }
 
-    private ExitCode repair(Invocation shell, UnsentCalls unsent, List<Call> calls) throws SQLException {
+    private ExitCode repair(Invocation shell, StoredPushes unsent, List<Call> calls) throws SQLException {
         long foreign =
                 calls.stream().filter(call -> call.state() == State.FOREIGN).count();
         if (foreign > 0) {
