@@ -95,7 +95,8 @@ CALLS = {
     "flush": Relay.flush,
     "close": lambda relay: bool(wait([relay.stop()], DRAIN_SECONDS)),
     "failure": lambda relay: relay.failure,
-    "isActive": lambda relay: relay.is_active,
+    "isActive": lambda relay: relay._transfer.is_active,
+    "attempt": Relay.attempt,
     "refusals": lambda relay: relay.refusals(),
     "moved": lambda relay: relay._transfer.moved,
     "missingQueues": lambda relay: [

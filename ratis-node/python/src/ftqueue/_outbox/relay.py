@@ -14,7 +14,7 @@ import time
 from collections.abc import Callable
 from concurrent.futures import Future
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
 from .. import commands
 from ..errors import FtqError, MissingRight, Reason, RejectedError
@@ -23,21 +23,28 @@ from .connection import NoOutboxError
 from .drivers import has_code
 from .table import Table
 from .tables import Outbox
-from .transfer import Transfer
+from .transfer import End, Transfer
 
 DRAIN_SECONDS = 2.0
 
 _POLL_SECONDS, _STANDBY_SECONDS = 0.05, 5.0
-#: After a round with space left, so that busy workers get larger ones.
-_GATHER_SECONDS = 0.01
-#: A standby leaves a row to the active relay for so long.
-_GRACE_SECONDS = 0.2
 _START_SECONDS = 1.0
 #: Ages of the checkpoint: the active relay rewrites it, a standby does, and it shows no running relay any more.
 _REFRESH_SECONDS, _TAKE_OVER_SECONDS, _RUNNING_SECONDS = 60, 90, 180
 
 log = logging.getLogger("ftqueue")
 _started: list["Relay"] = []
+
+
+class Pause(NamedTuple):
+    seconds: float
+    ends_at_wake: bool = False
+
+
+#: After a round with space left, so that busy workers get larger ones.
+_GATHER = Pause(0.01)
+#: The time that a standby gives the active relay.
+_SECOND_LOOK = Pause(0.2)
 
 
 class Relay:
@@ -53,8 +60,11 @@ class Relay:
         self._started_at: float | None = None
         self._ends_at, self._check_at = math.inf, -math.inf
         self._must_refresh = True
-        self._is_denied = self._lacks_tables = self._has_rows = False
-        self.is_active = False
+        self._is_denied = self._lacks_tables = False
+        self._end: End = "done"
+        #: The id of the oldest row that it could have moved at its last look.
+        self._seen = 0
+        self._backoff = 0.0
         #: Why the thread moves nothing.
         self.failure: str | None = None
         self.refusals = self._transfer.refusals
@@ -101,8 +111,13 @@ class Relay:
         with self._turn:
             try:
                 self._transfer.forget(ends_pause=True)
-                self._drain()
+                self._end = "overtaken" if self._glance()[0] or self._must_refresh else "done"
+                while self._end != "done":
+                    if self._end == "overtaken":
+                        self._transfer.begin(probes=True)
+                    self._round()
             finally:
+                self._end = "done"
                 self._table.close()
 
     def _is_here(self) -> bool:
@@ -110,30 +125,17 @@ class Relay:
         return self._table.pid == os.getpid()
 
     def _run(self) -> None:
-        backoff = _GATHER_SECONDS
         while not self._stops.is_set() and self._is_here():
             self._woken.clear()
-            try:
-                with self._turn:
-                    pause, until = 0.0, self._look()
-                if self.failure and not self._lacks_tables:
-                    log.info("the outbox relay of %s works", self._label)
-                self.failure, self._is_denied, self._lacks_tables, backoff = None, False, False, _GATHER_SECONDS
-            except Exception as error:
-                if not isinstance(error, FtqError):
-                    self._table.close()
-                self._lacks_tables = isinstance(error, (NoOutboxError, FileNotFoundError))
-                self._report(error)
-                is_lasting = self._is_denied or not self.outbox or self._lacks_tables
-                pause, until = backoff, _STANDBY_SECONDS if is_lasting else 0
-                backoff = min(2 * backoff, 1.0)
+            pause = self.attempt()
             self._tried.set()
-            if not self._stops.wait(pause):
-                self._woken.wait(until - pause)
+            # Each attempt on a database without the tables opens a connection.
+            least = min(self._backoff, 1.0) if pause.ends_at_wake else pause.seconds
+            if not self._stops.wait(least):
+                self._woken.wait(pause.seconds - least)
         with self._turn:
             try:
                 if (self.outbox or self._lacks_tables) and not self._is_denied:
-                    self._must_refresh = False
                     self._drain()
             except Exception as error:
                 line = "the outbox relay of %s has stopped; any remaining rows wait for the next relay: %s"
@@ -141,64 +143,81 @@ class Relay:
             self._table.close()
         self._ended.set_result(None)
 
-    def _look(self) -> float:
-        """Returns the seconds until the next look."""
+    def attempt(self) -> Pause:
+        """Does what is due, with at most one round, and logs a failure. Only tests call it in place of the thread."""
+        with self._turn:
+            try:
+                pause = self._step()
+            except Exception as error:
+                self._end = "done"
+                self._report(error)
+                is_lasting = self._is_denied or self._lacks_tables or not self.outbox
+                self._backoff = min(max(2 * self._backoff, 0.01), _STANDBY_SECONDS if is_lasting else 1.0)
+                return Pause(self._backoff, self._lacks_tables)
+        if self.failure and not self._lacks_tables:
+            log.info("the outbox relay of %s works again", self._label)
+        self.failure, self._is_denied, self._lacks_tables, self._backoff = None, False, False, 0.0
+        return pause
+
+    def _step(self) -> Pause:
+        transfer = self._transfer
+        if self._end == "more":
+            return self._round()
         if not self._must_refresh and self._clock() >= self._check_at:
             self._check()
         if self._must_refresh:
-            self._move(insists=True)
-            return 0
-        began, oldest = time.monotonic(), self._glance()
-        # Each glance scans the rows that wait, which can be many.
-        idle = max(_POLL_SECONDS, min(4 * (time.monotonic() - began), 1))
-        if oldest is not None and not self.is_active and not self._stops.wait(_GRACE_SECONDS) and self._glance() == oldest:
-            self._move(insists=True)
-        elif oldest is not None and self.is_active:
-            self._move()
-        elif self._has_rows and self._transfer.has_due_retry():
-            self._move(only_retries=not self.is_active)
-        return idle if self.is_active else _STANDBY_SECONDS * random.uniform(0.8, 1.2)
+            transfer.begin()
+            return self._round()
+        began, (last, oldest) = self._clock(), self._glance()
+        # A glance scans the rows that wait behind refusals, which can be many.
+        least = min(4 * (self._clock() - began), 1.0)
+        stays, self._seen = oldest == self._seen, oldest
+        if oldest and (stays or transfer.is_active):
+            transfer.begin()
+            if stays or transfer.is_active:
+                return self._round()
+        elif last and transfer.has_due_retry():
+            transfer.begin()
+            transfer.round(only_retries=True)
+        return _SECOND_LOOK if oldest and not transfer.is_active else self._idle(least)
 
-    def _glance(self) -> int | None:
-        """Returns the token of the oldest row that this relay could move."""
-        self._has_rows, oldest = self._table.glance(self._transfer.movable())
-        if not self._has_rows:
+    def _round(self) -> Pause:
+        self._end = self._transfer.round(self._must_refresh)
+        self._must_refresh, self._seen = False, 0
+        if self._end == "more":
+            return _GATHER if self._transfer.caught_up else Pause(0)
+        return self._idle() if self._end == "done" else _SECOND_LOOK
+
+    def _idle(self, least: float = 0) -> Pause:
+        return Pause(max(_POLL_SECONDS, least) if self._transfer.is_active else _STANDBY_SECONDS + random.uniform(-1, 1), True)
+
+    def _glance(self) -> tuple[int, int]:
+        last, oldest = self._table.glance(self._transfer.movable())
+        if not last:
             self._transfer.forget()
-        return oldest
+        return last, oldest
 
     def _check(self) -> None:
         """Learns whether another relay has taken over, and whether the checkpoint is old. That would set off an alert."""
         queue = unless(self._cluster, commands.details(self._transfer.label), Reason.NO_SUCH_QUEUE)
-        self._check_at = self._clock() + _STANDBY_SECONDS
-        self.is_active = queue is not None and (queue.id, queue.pushed - 1) == self._transfer.written
-        oldest = _REFRESH_SECONDS if self.is_active else _TAKE_OVER_SECONDS
+        if queue:
+            self._transfer.notice(queue.id, queue.pushed - 1)
+        oldest = _REFRESH_SECONDS if self._transfer.is_active else _TAKE_OVER_SECONDS
         self._must_refresh = not queue or not queue.ready or queue.oldest_ready.total_seconds() >= oldest
-
-    def _move(self, insists: bool = False, only_retries: bool = False) -> bool:
-        """Returns False if it has left the rows to another relay. Unless it insists, it does so if another one is active."""
-        transfer, written, refresh = self._transfer, self._transfer.written, self._must_refresh
-        is_own = transfer.begin()
-        probes = is_own or refresh or self._started_at is None or self._stops.is_set()
-        done = (is_own or insists or only_retries) and transfer.run(
-            self._goes_on, refresh=refresh, probes=probes, only_retries=only_retries
-        )
-        self.is_active, self._must_refresh = done and (is_own or transfer.written != written), False
-        if not done:
-            self._woken.set()
-        return done
-
-    def _goes_on(self, had_space: bool) -> bool:
-        self._tried.set()
-        if had_space and self._started_at is not None:
-            self._stops.wait(_GATHER_SECONDS)
-        return time.monotonic() < self._ends_at
+        self._check_at = self._clock() + _STANDBY_SECONDS
 
     def _drain(self) -> None:
-        self._glance()
-        while (self._has_rows or self._must_refresh) and not self._move(insists=True) and time.monotonic() < self._ends_at:
-            pass
+        """Moves the rows that are in the table now. Later ones are left to the relays that stay."""
+        last, oldest = self._glance()
+        while oldest and oldest <= last and time.monotonic() < self._ends_at:
+            self._transfer.begin()
+            self._transfer.round()
+            _, oldest = self._glance()
 
     def _report(self, error: Exception) -> None:
+        if not isinstance(error, FtqError):
+            self._table.close()
+        self._lacks_tables = isinstance(error, (NoOutboxError, FileNotFoundError))
         failure, level = f"{type(error).__name__}: {error}".strip(), logging.WARNING
         line = f"the outbox relay of {self._label} cannot move rows, and keeps trying: {failure}"
         if isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
@@ -208,7 +227,7 @@ class Relay:
             level = logging.DEBUG if self._is_denied else logging.ERROR
             self._is_denied = self._must_refresh = True
         elif has_code(error, "42501", 1142):
-            self._is_denied = True
+            self._is_denied = self._must_refresh = True
         elif self._lacks_tables and not self._transfer.label:
             level = logging.DEBUG
         if failure != self.failure and not self._stops.is_set():

@@ -107,12 +107,12 @@ class Table(Connection):
             parts += [f"(refusal IS NULL OR refusal NOT IN ({', '.join(map(self.outbox.literal, marks))}))"]
         return " AND ".join(reversed([*parts, f"NOT ({_among(keys)})"] if keys else parts))
 
-    def glance(self, condition: str) -> tuple[bool, int | None]:
-        """Returns whether the table has rows, and the token of the oldest with this condition. It is the only idle statement."""
+    def glance(self, condition: str) -> tuple[int, int]:
+        """Returns the id of the last row, and of the oldest with this condition; 0 for none. An idle relay runs nothing else."""
         table = self.outbox.table()
-        oldest = f"SELECT token FROM {table} o WHERE {condition} ORDER BY id LIMIT 1"
-        (row,) = self.query(f"SELECT (SELECT min(id) FROM {table}) AS id, ({oldest}) AS token, {ON_PRIMARY[self.outbox.kind]}")
-        return row["id"] is not None, row["token"]
+        oldest = f"SELECT id FROM {table} o WHERE {condition} ORDER BY id LIMIT 1"
+        (row,) = self.query(f"SELECT (SELECT max(id) FROM {table}) AS last, ({oldest}) AS oldest, {ON_PRIMARY[self.outbox.kind]}")
+        return row["last"] or 0, row["oldest"] or 0
 
     def oldest(self, condition: str) -> tuple[list[Row], bool]:
         """Returns a round of rows whose commits no crash can undo, and whether the round had space left."""

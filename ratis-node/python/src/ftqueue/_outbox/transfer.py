@@ -14,7 +14,7 @@ import math
 import re
 import uuid
 from collections.abc import Callable, Sequence
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from ..errors import DueTooLate, GroupFull, Reason, RejectedError
 from . import checkpoint
@@ -34,6 +34,8 @@ _PAGE_ROWS = 50
 _FIRST_PAUSE_SECONDS, _LONGEST_PAUSE_SECONDS = 0.1, 5.0
 _MALFORMED = "malformed rows"
 
+End = Literal["more", "done", "overtaken"]
+
 log = logging.getLogger("ftqueue")
 
 
@@ -51,7 +53,7 @@ class Transfer:
     def __init__(self, table: Table, cluster: Cluster, clock: Callable[[], float]) -> None:
         self._table, self._cluster, self._clock = table, cluster, clock
         self._checkpoint = Checkpoint(0, 0, ())
-        self._probes = self._caught_up = True
+        self._written, self._probes = (0, 0), False
         self._held: list[tuple[Key, str, str]] = []
         self._held_in_round: set[str] = set()
         self._last_batch, self._held_due_at = "", -math.inf
@@ -59,8 +61,9 @@ class Transfer:
         self._queues: dict[str, Refusal] = {}
         #: Of the checkpoint's queue.
         self.label = ""
-        #: The queue's id and the number of the last checkpoint that this relay has written.
-        self.written: tuple[int, int] | None = None
+        self.is_active = False
+        #: Whether the last round had space left.
+        self.caught_up = True
         self.moved = 0
 
     def refusals(self) -> dict[str, str]:
@@ -82,8 +85,8 @@ class Transfer:
     def has_due_retry(self) -> bool:
         return bool(self._due(self._queues) or self._due(self._groups)) or self._clock() >= self._held_due_at
 
-    def begin(self) -> bool:
-        """Reads the checkpoint, and returns whether this relay has written it."""
+    def begin(self, probes: bool = False) -> None:
+        """Reads the checkpoint. With `probes`, even a standby rewrites it to find the cause of a refusal."""
         self.label, copied = self._table.identity()
         if copied:
             # Two tables with one checkpoint would overwrite each other's lists. A renamed one may have rows that are listed.
@@ -92,29 +95,27 @@ class Transfer:
             line = "the outbox was copied or renamed, and gets a new checkpoint; destroy queue '%s' if the original is gone"
             log.warning(line, self.label)
             self.label, _ = self._table.identity()
-        self._checkpoint, self._caught_up = checkpoint.read(self._cluster, self.label), True
-        return self._checkpoint[:2] == self.written
-
-    def run(self, goes_on: Callable[[bool], bool], *, refresh: bool, probes: bool, only_retries: bool = False) -> bool:
-        """Moves all rows that the cluster accepts, and returns False if another relay got in between.
-
-        With `refresh`, it replaces the checkpoint even without rows. With `probes`, it may do so to find the cause of a refusal.
-        `goes_on` is called after each round with rows, and learns whether that had space left.
-        """
-        self._probes = probes
+        self._checkpoint, self._probes, self.caught_up = checkpoint.read(self._cluster, self.label), probes, True
+        self.notice(self._checkpoint.queue_id, self._checkpoint.number)
         self._table.delete(self._checkpoint.rows)
+
+    def notice(self, queue_id: int, number: int) -> None:
+        """Learns which checkpoint is the newest."""
+        self.is_active = (queue_id, number) == self._written
+
+    def round(self, refresh: bool = False, only_retries: bool = False) -> End:
+        """Moves the oldest rows that the cluster accepts. With `refresh`, it first replaces the checkpoint without rows."""
         try:
             if refresh:
                 self._push([])
-            while self._round(only_retries) and goes_on(self._caught_up):
-                pass
+            return "more" if self._round(only_retries) else "done"
         except RejectedError as error:
             if error.reason is not Reason.LEASE_LOST:
                 raise
-            if checkpoint.read(self._cluster, self.label)[:2] == self._checkpoint[:2]:
-                self._checkpoint.renew(self._cluster)
-            return False
-        return True
+        self.is_active = False
+        if checkpoint.read(self._cluster, self.label)[:2] == self._checkpoint[:2]:
+            self._checkpoint.renew(self._cluster)
+        return "overtaken"
 
     def _round(self, only_retries: bool) -> bool:
         for queue, key in self._due(self._queues):
@@ -123,7 +124,7 @@ class Transfer:
             ):
                 self._queues.pop(queue, None)
         # The rows of waiting groups are the oldest, and would otherwise fill every round.
-        for group, key in self._due(self._groups) if self._caught_up else ():
+        for group, key in self._due(self._groups) if self.caught_up else ():
             rows = [row for row in self._table.find(key) if not row.held and self._awaited(row) == group]
             if not any(row.queue in self._queues and self._queues[row.queue].key.id < key.id for row in rows) and self._move(
                 rows
@@ -134,7 +135,7 @@ class Transfer:
                     self._queues.pop(row.queue, None)
         released = [key for key, _, _ in self._due_page() if self._move(self._table.find(key))]
         self._held_in_round.clear()
-        rows, self._caught_up = ([], True) if only_retries else self._table.oldest(self.movable())
+        rows, self.caught_up = ([], True) if only_retries else self._table.oldest(self.movable())
         by_group: dict[str | None, list[Row]] = {}
         for row in rows:
             by_group.setdefault(self._awaited(row), []).append(row)
@@ -182,7 +183,7 @@ class Transfer:
             rest = [row for row in rows[len(rows) // 2 :] if row.is_about_its_batch or row.queue not in self._queues]
             self._move([row for row in rest if not self._awaited(row) and row.batch not in self._held_in_round])
             return False
-        if self._probes and not (rows[0].held or rows[0].queue in self._queues or self._awaited(rows[0])):
+        if (self.is_active or self._probes) and not (rows[0].held or rows[0].queue in self._queues or self._awaited(rows[0])):
             # If the checkpoint alone is refused too, the row is not the cause.
             self._push([])
         self._report(rows[0], refusal)
@@ -193,7 +194,7 @@ class Transfer:
             if row.fault:
                 raise RejectedError(Reason.MALFORMED, row.fault)
         self._checkpoint = self._checkpoint.replaced(self._cluster, [row.key for row in rows], [row.command for row in rows])
-        self.written, self._probes = self._checkpoint[:2], True
+        self._written, self.is_active = self._checkpoint[:2], True
         self.moved += len(rows)
         self._table.delete(self._checkpoint.rows)
 

@@ -14,6 +14,7 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.ShellSession;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,11 @@ class PythonOnceIT {
         pooler.close();
         postgres.close();
         mySql.close();
+    }
+
+    @Test
+    void theTestsOfTheRelayPass(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        theTestsPass("ftq.fastapi", "test_relay", directory);
     }
 
     @ParameterizedTest
