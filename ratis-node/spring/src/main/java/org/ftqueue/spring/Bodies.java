@@ -25,17 +25,19 @@ record Bodies(FtqJson json) {
         return value == null ? "null" : new String(writeJson(value), StandardCharsets.UTF_8);
     }
 
-    /** Throws {@link IllegalArgumentException} if the value with this name is not of the type. */
+    /** Throws {@link IllegalArgumentException} if the value with this name is not of the type. An earlier version may have stored it. */
     @SuppressWarnings("unchecked") // The mapper has read this type.
-    <T> @Nullable T readValue(String name, String value, ParameterizedTypeReference<T> type) {
+    <T> @Nullable T readValue(String name, String text, ParameterizedTypeReference<T> type) {
+        String subject = "the value of '" + name + "'";
+        byte[] stored = text.getBytes(StandardCharsets.UTF_8);
+        T value;
         try {
-            return (T) json.read(value.getBytes(StandardCharsets.UTF_8), type.getType());
+            value = (T) json.read(stored, type.getType());
         } catch (IOException | RuntimeException e) {
             throw new IllegalArgumentException(
-                    "the value of '" + name + "' is not a valid "
-                            + type.getType().getTypeName() + ": " + e.getMessage(),
-                    e);
+                    subject + " is not a valid " + type.getType().getTypeName() + ": " + e.getMessage(), e);
         }
+        return value == null ? null : RenamedFields.checked(json, subject, stored, value);
     }
 
     private byte[] writeJson(Object job) {
@@ -51,15 +53,16 @@ record Bodies(FtqJson json) {
      * Reads a job.
      *
      * @throws PermanentFailureException if the body is not well-formed
-     * @throws IllegalArgumentException if it is JSON of another type, which another version of the application may know
+     * @throws IllegalArgumentException if it is JSON of another type or has a renamed field, which another version of the application may know
      */
     Object read(byte[] body, Type type) {
-        return read(
+        Object job = read(
                 body,
                 type,
                 (why, cause) -> !type.equals(String.class) && isWellFormed(body)
                         ? new IllegalArgumentException("the body " + why, cause)
                         : new PermanentFailureException("the body " + why, cause));
+        return RenamedFields.checked(json, "the body", body, job);
     }
 
     private boolean isWellFormed(byte[] body) {

@@ -4,11 +4,11 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.apache.commons.logging.LogFactory;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -87,28 +87,15 @@ public final class FtqAutoConfiguration {
             JobObservations observations,
             Optional<JobOutbox> outbox,
             FtqProperties properties) {
+        String[] reactive = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+                declarations.beans(), ReactiveTransactionManager.class, true, false);
         return new FtqTemplate(
-                declarations.client(),
-                declarations.bodies(),
                 observations,
                 declarations,
                 outbox.orElse(null),
-                properties.workers().strictFields());
-    }
-
-    /** A push cannot see a reactive transaction, which is bound to no thread. */
-    @Bean
-    SmartInitializingSingleton ftqReactiveWarning(ConfigurableListableBeanFactory beans) {
-        return () -> {
-            String[] managers = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
-                    beans, ReactiveTransactionManager.class, true, false);
-            if (managers.length > 0) {
-                LogFactory.getLog(FtqTemplate.class)
-                        .warn(
-                                "a push does not join the reactive transactions of bean '" + managers[0]
-                                        + "', so its job can run before the commit and stays after a rollback; push after the commit");
-            }
-        };
+                properties.outbox().enabled() ? null : new PushAfterCommit(declarations),
+                Stream.of(reactive).findFirst(),
+                true);
     }
 
     @Bean
@@ -126,13 +113,14 @@ public final class FtqAutoConfiguration {
         return new FtqLifecycle(
                 () -> new Supervisor(declarations, observations, properties.workers()),
                 properties,
-                () -> outbox.map(JobOutbox::relay).ifPresent(OutboxRelay::start),
+                () -> outbox.ifPresent(JobOutbox::startRelays),
                 end);
     }
 
     @Bean
     HealthCheck ftqHealthCheck(FtqClient client, FtqLifecycle lifecycle, Optional<JobOutbox> outbox) {
-        return new HealthCheck(client, lifecycle, outbox.map(JobOutbox::relay));
+        return new HealthCheck(
+                client, lifecycle, () -> outbox.map(JobOutbox::relays).orElse(List.of()));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -176,7 +164,7 @@ public final class FtqAutoConfiguration {
         /** The outbox is looked up late, since its DataSource may need the registry. */
         @Bean
         MeterBinder ftqOutboxGauges(ObjectProvider<JobOutbox> outbox) {
-            return meters -> outbox.ifAvailable(rows -> new OutboxGauges(rows.relay()).bindTo(meters));
+            return meters -> outbox.ifAvailable(rows -> new OutboxGauges(rows).bindTo(meters));
         }
     }
 

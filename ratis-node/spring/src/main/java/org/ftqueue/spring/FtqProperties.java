@@ -36,8 +36,7 @@ record FtqProperties(
 
     record Workers(
             @DefaultValue("true") boolean enabled,
-            @DefaultValue("20s") Duration shutdownGrace,
-            @DefaultValue("false") boolean strictFields) {}
+            @DefaultValue("20s") Duration shutdownGrace) {}
 
     record Outbox(
             @DefaultValue("true") boolean enabled,

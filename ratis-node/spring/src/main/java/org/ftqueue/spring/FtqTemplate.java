@@ -2,14 +2,12 @@ package org.ftqueue.spring;
 
 import static org.ftqueue.spring.AfterCommit.inTransaction;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.ftqueue.api.BatchDefinition;
@@ -18,15 +16,16 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkItem;
-import org.ftqueue.outbox.Outbox;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.transaction.annotation.Isolation;
@@ -35,11 +34,17 @@ import org.springframework.transaction.annotation.Isolation;
 public class FtqTemplate {
     private final FtqClient client;
     private final Bodies bodies;
-    private final RenamedFields storedFields;
     private final JobObservations observations;
     private final Declarations declarations;
     private final @Nullable JobOutbox outbox;
-    private final PushAfterCommit afterCommit;
+
+    /** Null unless the outbox is switched off. */
+    private final @Nullable PushAfterCommit afterCommit;
+
+    /** The name of a bean whose transactions a push cannot see, since they are bound to no thread. */
+    private final Optional<String> reactiveManager;
+
+    private final boolean remembers;
 
     /** The work of a step or a once that has no value. */
     @FunctionalInterface
@@ -49,19 +54,30 @@ public class FtqTemplate {
     }
 
     FtqTemplate(
-            FtqClient client,
-            Bodies bodies,
             JobObservations observations,
             Declarations declarations,
             @Nullable JobOutbox outbox,
-            boolean strictFields) {
-        this.storedFields = new RenamedFields(bodies.json(), "a checkpoint, step or once", strictFields);
-        this.client = client;
-        this.bodies = bodies;
+            @Nullable PushAfterCommit afterCommit,
+            Optional<String> reactiveManager,
+            boolean remembers) {
+        this.client = declarations.client();
+        this.bodies = declarations.bodies();
         this.observations = observations;
         this.declarations = declarations;
         this.outbox = outbox;
-        this.afterCommit = new PushAfterCommit(declarations, outbox != null);
+        this.afterCommit = afterCommit;
+        this.reactiveManager = reactiveManager;
+        this.remembers = remembers;
+    }
+
+    /** Returns a template whose pushes a running job does not remember, so that each retry makes them again. */
+    public FtqTemplate withoutRemembering() {
+        return new FtqTemplate(observations, declarations, outbox, afterCommit, reactiveManager, false);
+    }
+
+    /** Returns a template for a caller that is in no reactive transaction, in an application that has a reactive transaction manager. */
+    public FtqTemplate outsideReactiveTransaction() {
+        return new FtqTemplate(observations, declarations, outbox, afterCommit, Optional.empty(), remembers);
     }
 
     /** As {@link #push(String, Object, PushOptions)}, without options. */
@@ -70,30 +86,32 @@ public class FtqTemplate {
     }
 
     /**
-     * Pushes a job. In a transaction, the push goes to the outbox, or without an outbox is sent after the commit. A listener for the
-     * end of a transaction only sends it, unless it is a member of a batch. Otherwise this blocks until the cluster has stored it.
+     * Pushes a job. In a transaction, the push is a row of the outbox; in a listener after the transaction, that row commits by itself.
+     * Otherwise this blocks until the cluster has stored the job. A running job then remembers the call, and a retry skips an equal one.
      *
      * @param job a {@code byte[]} or {@code String} is the body itself; anything else is written as JSON
      * @throws org.ftqueue.api.RejectedException if the cluster refuses it
      * @throws org.ftqueue.api.UnavailableException if the cluster was not reached; nothing was stored
      * @throws org.ftqueue.api.OutcomeUnknownException if it may have been stored
      * @throws org.springframework.dao.DataAccessException if the outbox cannot be written
+     * @throws IllegalStateException in a transaction that has no outbox, or that may be a reactive one
      */
     public void push(String queue, Object job, PushOptions options) {
         observations.push(queue, options, traced -> {
             Label label = Label.of(queue);
             QueueCommand.Push push = command(label, job, traced);
-            if (AfterCommit.isEnding() && traced.batch().isEmpty()) {
+            if (addRow(push)) {
+                return;
+            }
+            if (afterCommit != null && inTransaction()) {
+                afterCommit.register(label, push);
+            } else if (afterCommit != null
+                    && AfterCommit.isEnding()
+                    && traced.batch().isEmpty()) {
                 afterCommit.sendNow(label, push);
-            } else if (!inTransaction()) {
-                send(label, push);
-            } else if (outbox != null) {
-                outbox.write(transaction ->
-                        Outbox.push(transaction, label, push.items().get(0), traced));
             } else {
-                // A run that once skips would not repeat a push that a crash has lost.
-                OnceCommit.itemOfThisTransaction()
-                        .ifPresentOrElse(item -> item.push(push), () -> afterCommit.register(label, push));
+                requireNoTransaction("a push");
+                send(label, options, push);
             }
         });
     }
@@ -109,7 +127,7 @@ public class FtqTemplate {
     }
 
     /**
-     * Pushes a job, and returns its id; for a unique duplicate, that of the waiting job. Blocks.
+     * Pushes a job, and returns its id; for a unique duplicate, that of the waiting job. A call that a retry skips returns the first id. Blocks.
      *
      * @throws IllegalStateException in a transaction
      * @throws IllegalArgumentException with a deduplication key
@@ -121,12 +139,12 @@ public class FtqTemplate {
         } else if (options.key().isPresent()) {
             throw new IllegalArgumentException("a deduplication key remembers no id; use push, or a unique key");
         }
+        requireNoTransaction("a push");
         List<ItemId> ids = new ArrayList<>();
         observations.push(queue, options, traced -> {
             Label label = Label.of(queue);
             QueueCommand.Push push = command(label, job, traced);
-            ids.addAll(call(label, traced.batch(), () -> client.pushForIds(push.queue(), push.items(), traced))
-                    .ids());
+            ids.addAll(send(label, options, push).ids());
         });
         return ids.get(0);
     }
@@ -206,7 +224,7 @@ public class FtqTemplate {
 
     /** As {@link #readCheckpoint(WorkItem, String, Class)}, for a generic type. */
     public <T> Optional<T> readCheckpoint(WorkItem item, String name, ParameterizedTypeReference<T> type) {
-        return Optional.ofNullable(item.checkpoints().get(name)).map(json -> readValue(name, json, type));
+        return Optional.ofNullable(item.checkpoints().get(name)).map(json -> bodies.readValue(name, json, type));
     }
 
     /** As {@link WorkItem#step}, without a value. Throws {@link IllegalStateException} in a transaction. */
@@ -224,7 +242,7 @@ public class FtqTemplate {
     public <T> @Nullable T step(
             WorkItem item, String name, ParameterizedTypeReference<T> type, Callable<? extends @Nullable T> work)
             throws Exception {
-        return readValue(name, item.step(name, () -> valueOfStep(name, work.call())), type);
+        return bodies.readValue(name, item.step(name, () -> valueOfStep(name, work.call())), type);
     }
 
     private String valueOfStep(String name, @Nullable Object value) {
@@ -272,16 +290,7 @@ public class FtqTemplate {
                 });
         String json =
                 guard.run(RunningJob.followingTransactions(item), name, level, () -> bodies.writeValue(work.call()));
-        return readValue(name, json, ParameterizedTypeReference.<T>forType(type));
-    }
-
-    /** An earlier version of the job may have stored it. */
-    private <T> @Nullable T readValue(String name, String json, ParameterizedTypeReference<T> type) {
-        T value = bodies.readValue(name, json, type);
-        if (value != null) {
-            storedFields.check("the value of '" + name + "'", json.getBytes(StandardCharsets.UTF_8), value);
-        }
-        return value;
+        return bodies.readValue(name, json, ParameterizedTypeReference.<T>forType(type));
     }
 
     private static Callable<@Nullable Object> withoutValue(Work work) {
@@ -304,10 +313,13 @@ public class FtqTemplate {
     /** As {@link #openBatch(String, String, Object)}. {@code settings} can add a time limit, {@code withAlways}, and outside a transaction a parent. */
     public PushOptions openBatch(String name, String queue, Object followUp, UnaryOperator<BatchDefinition> settings) {
         BatchDefinition batch = settings.apply(definition(name, queue, followUp));
-        if (inTransaction()) {
-            outboxForBatches().write(transaction -> Outbox.openBatch(transaction, batch));
-        } else {
-            call(batch.queue(), batch.parent(), () -> client.batches().open(batch));
+        // No row can hold a batch with a parent, so a listener opens that directly.
+        if ((batch.parent().isPresent() && !inTransaction()) || !addRow(new QueueCommand.OpenBatch(batch))) {
+            requireNoTransaction("opening a batch");
+            call(
+                    batch.queue(),
+                    batch.parent(),
+                    () -> Blocking.get(client.batches().open(batch)));
         }
         return PushOptions.NONE.inBatch(batch.name());
     }
@@ -345,10 +357,10 @@ public class FtqTemplate {
     public void closeBatch(String name) {
         Label batch = Label.of(name);
         RunningJob.onThisThread().ifPresent(job -> job.checkClose(batch));
-        if (inTransaction()) {
-            outboxForBatches().write(transaction -> Outbox.closeBatch(transaction, batch));
+        if (addRow(new QueueCommand.CloseBatch(batch))) {
             return;
         }
+        requireNoTransaction("closing a batch");
         if (outbox != null) {
             outbox.awaitBatch(batch);
         }
@@ -369,12 +381,27 @@ public class FtqTemplate {
                 Optional.of(batch), () -> Blocking.getOrCancel(client.batches().show(batch, wait)));
     }
 
-    private JobOutbox outboxForBatches() {
-        if (outbox == null) {
-            throw new IllegalStateException(
-                    "a transaction needs the outbox to open or close a batch; open it before the transaction, and close it after the commit");
+    /** Adds a row to the outbox, if this thread is in a once, in a transaction, or in a listener after one. Returns whether it has. */
+    private boolean addRow(QueueCommand command) {
+        boolean inOnce = RunningJob.onThisThread()
+                .map(job -> JobRun.of(job.item()).pushInOnce(command))
+                .orElse(false);
+        return inOnce || (outbox != null && outbox.add(command));
+    }
+
+    /** Throws if a request to the cluster could outlast the rollback of its caller's transaction. */
+    private void requireNoTransaction(String subject) {
+        if (inTransaction()) {
+            throw new IllegalStateException(subject + " in a transaction needs the outbox, which "
+                    + (afterCommit == null
+                            ? "needs spring-jdbc and a DataSource; call it after the commit, or set"
+                                    + " ftqueue.outbox.enabled=false to send pushes after the commit, where a crash can lose them"
+                            : "is switched off; open a batch before the transaction, and close it after the commit"));
+        } else if (reactiveManager.isPresent()) {
+            throw new IllegalStateException(subject + " cannot join a reactive transaction of bean '"
+                    + reactiveManager.get() + "', and would stay after its rollback; call it in a transaction of"
+                    + " JDBC or JPA, or after the commit on FtqTemplate.outsideReactiveTransaction()");
         }
-        return outbox;
     }
 
     private BatchDefinition definition(String name, String queue, Object followUp) {
@@ -385,8 +412,17 @@ public class FtqTemplate {
         return new QueueCommand.Push(QueueRef.of(queue), List.of(bodies.write(job)), options);
     }
 
-    private void send(Label queue, QueueCommand.Push push) {
-        call(queue, push.options().batch(), () -> client.push(push.queue(), push.items(), push.options()));
+    /** Stores a push now. {@code untraced} has the caller's own options, by which a running job recognises the call. */
+    private Pushed send(Label queue, PushOptions untraced, QueueCommand.Push push) {
+        Optional<JobRun> run =
+                RunningJob.onThisThread().filter(job -> remembers).map(job -> JobRun.of(job.item()));
+        QueueCommand.Push asCalled = new QueueCommand.Push(push.queue(), push.items(), untraced);
+        return call(
+                queue,
+                untraced.batch(),
+                () -> run.isPresent()
+                        ? run.get().pushRemembered(asCalled, push).pushed()
+                        : Blocking.get(client.pushForIds(push.queue(), push.items(), push.options())));
     }
 
     /** Repeats a request that was earlier than the row of the outbox that opens its batch. */
@@ -402,8 +438,7 @@ public class FtqTemplate {
         }
     }
 
-    private <T> T call(Label queue, Optional<Label> batch, Supplier<CompletableFuture<T>> request) {
-        Supplier<T> answer = () -> Blocking.get(request.get());
+    private <T> T call(Label queue, Optional<Label> batch, Supplier<T> answer) {
         try {
             return onceOpened(batch, answer);
         } catch (RejectedException e) {

@@ -45,10 +45,7 @@ public @interface FtqWorker {
 
     /**
      * With {@link #once}: a SpEL expression on the body, such as {@code orderId}, in which {@code #item} is the WorkItem. Jobs of this queue
-     * with the same value share one effect. The value is a text, a number or a UUID. By default it is the job's idempotency key.
+     * with the same value share one effect, and its pushes. The value is a text, a number or a UUID. By default it is the job's idempotency key.
      */
     String onceKey() default "";
-
-    /** With {@link #onceKey}: whether only the job that commits the effect makes its pushes. By default each job with the key does. */
-    boolean pushOnce() default false;
 }

@@ -1,30 +1,33 @@
 package org.ftqueue.spring;
 
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.OutboxRelay;
 
-/** The health of cluster, declarations, workers and relay, for either version of Spring Boot. Thread-safe. */
+/** The health of cluster, declarations, workers and relays, for either version of Spring Boot. Thread-safe. */
 final class HealthCheck {
     private static final long TIMEOUT_SECONDS = 2;
 
     private final FtqClient client;
     private final FtqLifecycle lifecycle;
-    private final Optional<OutboxRelay> relay;
+    private final Supplier<List<OutboxRelay>> relays;
     private CompletableFuture<?> probe = CompletableFuture.completedFuture(true);
 
     record Report(String status, Map<String, Object> details) {}
 
-    HealthCheck(FtqClient client, FtqLifecycle lifecycle, Optional<OutboxRelay> relay) {
+    HealthCheck(FtqClient client, FtqLifecycle lifecycle, Supplier<List<OutboxRelay>> relays) {
         this.client = client;
         this.lifecycle = lifecycle;
-        this.relay = relay;
+        this.relays = relays;
     }
 
     /** Blocks for at most 2 seconds. */
@@ -40,18 +43,24 @@ final class HealthCheck {
             Thread.currentThread().interrupt();
             details.put("cluster", "the check was interrupted");
         }
-        relay.flatMap(OutboxRelay::failure).ifPresent(failure -> details.put("outbox", failure));
-        relay.map(OutboxRelay::missingQueues)
-                .filter(missing -> !missing.isEmpty())
-                .ifPresent(missing -> details.put(
-                        "missing",
-                        "rows of ftq_outbox wait for queues that do not exist: " + missing
-                                + "; declare these queues, or delete the rows"));
+        Set<String> missing = new TreeSet<>();
+        Map<String, String> refusals = new TreeMap<>();
+        for (OutboxRelay relay : relays.get()) {
+            relay.failure().ifPresent(failure -> details.putIfAbsent("outbox", failure));
+            missing.addAll(relay.missingQueues());
+            refusals.putAll(relay.refusals());
+        }
+        if (!missing.isEmpty()) {
+            details.put(
+                    "missing",
+                    "rows of ftq_outbox wait for queues that do not exist: " + missing
+                            + "; declare these queues, or delete the rows");
+        }
         String status = details.isEmpty() ? "UP" : "DOWN";
         // A full queue is no fault of this instance.
-        relay.map(OutboxRelay::refusals)
-                .filter(refusals -> !refusals.isEmpty())
-                .ifPresent(refusals -> details.put("refused", refusals));
+        if (!refusals.isEmpty()) {
+            details.put("refused", refusals);
+        }
         return new Report(status, details);
     }
 

@@ -37,7 +37,7 @@ final class OnceAttempts implements TransactionSynchronization {
     private final DataSource database;
 
     /** From which a routing DataSource has taken the connection. */
-    private final Optional<Object> route;
+    private final Optional<DataSource> route;
 
     private @Nullable IllegalStateException failure;
     private @Nullable IllegalStateException refusal;

@@ -2,8 +2,6 @@ package org.ftqueue.spring;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Optional;
-import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.OnceTransactions;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.TransactionSystemException;
@@ -11,14 +9,10 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Runs the last steps of once around Spring's commit. Confined to the transaction's thread. */
-record OnceCommit(WorkItem item, OnceTransactions.Steps steps, Connection connection)
-        implements TransactionSynchronization {
-    /** Returns the job whose once has begun this thread's transaction, which must exist. */
-    static Optional<WorkItem> itemOfThisTransaction() {
-        return TransactionSynchronizationManager.getSynchronizations().stream()
-                .filter(OnceCommit.class::isInstance)
-                .map(each -> ((OnceCommit) each).item())
-                .findAny();
+record OnceCommit(OnceTransactions.Steps steps, Connection connection) implements TransactionSynchronization {
+    /** Returns whether a once has begun this thread's transaction, which must exist. */
+    static boolean ownsThisTransaction() {
+        return TransactionSynchronizationManager.getSynchronizations().stream().anyMatch(OnceCommit.class::isInstance);
     }
 
     /** Runs the work in this thread's transaction. The outcome is stored after the work's own listeners, which may add to it. */
@@ -53,5 +47,10 @@ record OnceCommit(WorkItem item, OnceTransactions.Steps steps, Connection connec
         } catch (SQLException e) {
             throw new TransactionSystemException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+        steps.afterWrites();
     }
 }

@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The database transactions that Spring has bound to this thread. Each stays bound until its last callback has run. */
@@ -35,6 +36,14 @@ final class OpenTransactions {
                 .filter(DataSource.class::isInstance)
                 .map(key -> of((DataSource) key))
                 .anyMatch(other -> other.isPresent() && !other.equals(own));
+    }
+
+    /** Returns whether no other database or broker has a transaction on this thread, so that the one which ends is that of this database. */
+    static boolean isOnlyResource(DataSource database) {
+        return TransactionSynchronizationManager.getResourceMap().values().stream()
+                .filter(ResourceHolderSupport.class::isInstance)
+                .allMatch(holder -> holder.equals(TransactionSynchronizationManager.getResource(database))
+                        || holder.getClass().getName().startsWith("org.springframework.orm."));
     }
 
     /** Spring tells this only to subclasses. */

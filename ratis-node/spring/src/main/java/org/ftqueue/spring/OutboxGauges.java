@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToDoubleFunction;
 import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.OutboxRelay.Backlog;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class OutboxGauges implements MeterBinder {
     private static final long WAIT_SECONDS = 1;
 
-    private final OutboxRelay relay;
+    private final JobOutbox outbox;
     private @Nullable FutureTask<Backlog> query;
 
     /** Of the last query that has ended; null if it failed. */
     private volatile @Nullable Backlog last;
 
-    OutboxGauges(OutboxRelay relay) {
-        this.relay = relay;
+    OutboxGauges(JobOutbox outbox) {
+        this.outbox = outbox;
     }
 
     @Override
@@ -37,7 +36,11 @@ final class OutboxGauges implements MeterBinder {
                 .description("Age of the oldest row in ftq_outbox")
                 .baseUnit("seconds")
                 .register(meters);
-        Gauge.builder("ftqueue.outbox.refusals", () -> relay.refusals().size())
+        Gauge.builder(
+                        "ftqueue.outbox.refusals",
+                        () -> outbox.relays().stream()
+                                .mapToInt(relay -> relay.refusals().size())
+                                .sum())
                 .description("Queues and batches whose rows the cluster refuses")
                 .register(meters);
     }
@@ -60,7 +63,7 @@ final class OutboxGauges implements MeterBinder {
             query = new FutureTask<>(() -> {
                 Backlog found = null;
                 try {
-                    found = relay.backlog();
+                    found = outbox.backlog();
                     return found;
                 } finally {
                     last = found;

@@ -8,7 +8,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -16,14 +15,15 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 
 /**
- * Sends the pushes of a transaction that has no outbox. Spring releases the connection only after its last callback, so nothing here
- * waits for the cluster. The client keeps the order of a thread's commands, and waits for their answers when it is closed. Thread-safe.
+ * Sends the pushes of a transaction while the outbox is switched off. Spring releases the connection only after its last callback, so no request of the
+ * application waits here for the cluster. The client keeps the order of a thread's commands, and waits for their answers when it is closed. Thread-safe.
  */
 final class PushAfterCommit {
     private static final Log LOG = LogFactory.getLog(FtqTemplate.class);
@@ -33,7 +33,6 @@ final class PushAfterCommit {
     private static final long OVERHEAD_BYTES = 1 << 10;
 
     private final Declarations declarations;
-    private final AtomicBoolean warnsOfBypass;
     private final AtomicLong unconfirmedBytes = new AtomicLong();
     private final Executor repeats = new ThreadPoolExecutor(
             0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("ftq-push-after-commit"));
@@ -41,8 +40,7 @@ final class PushAfterCommit {
     /** The declared queues that no push has reached yet; null until the first push. */
     private volatile @Nullable Set<Label> unreached;
 
-    PushAfterCommit(Declarations declarations, boolean hasOutbox) {
-        this.warnsOfBypass = new AtomicBoolean(hasOutbox);
+    PushAfterCommit(Declarations declarations) {
         this.declarations = declarations;
     }
 
@@ -55,11 +53,6 @@ final class PushAfterCommit {
     /** As {@link #register}, for a callback of a transaction that has ended. */
     void sendNow(Label queue, QueueCommand.Push push) {
         requireSpace();
-        if (warnsOfBypass.getAndSet(false)) {
-            LOG.warn("a job for queue '" + queue
-                    + "' is pushed after its transaction has ended, so it bypasses the outbox"
-                    + " and a crash can lose it; give the listener phase = BEFORE_COMMIT. This is logged once");
-        }
         send(queue, push);
     }
 
@@ -97,6 +90,12 @@ final class PushAfterCommit {
     }
 
     private CompletableFuture<?> request(QueueCommand.Push push) {
+        RunningJob job = RunningJob.onThisThread().filter(RunningJob::holdsOnce).orElse(null);
+        if (job != null) {
+            // A separate transaction has committed inside once, where the client refuses pushes. So this one waits.
+            return CompletableFuture.runAsync(
+                    () -> JobRun.of(job.item()).states().execute(push), Runnable::run);
+        }
         return declarations.client().push(push.queue(), push.items(), push.options());
     }
 

@@ -1,8 +1,10 @@
 package org.ftqueue.spring;
 
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -20,7 +22,7 @@ final class Routing {
     private Routing() {}
 
     /** Returns empty unless this DataSource routes, or wraps one that does. */
-    static Optional<AbstractRoutingDataSource> of(DataSource database) {
+    private static Optional<AbstractRoutingDataSource> of(DataSource database) {
         DataSource inner = database;
         while (inner instanceof DelegatingDataSource proxy) {
             inner = proxy.getTargetDataSource();
@@ -28,10 +30,30 @@ final class Routing {
         return inner instanceof AbstractRoutingDataSource routing ? Optional.of(routing) : Optional.empty();
     }
 
-    /** Returns the DataSource to which this thread would be routed now; empty if there is none, or this one does not route. */
-    static Optional<Object> targetOf(DataSource database) {
+    /** Returns the targets of a DataSource that routes and lists them, or else the DataSource itself. */
+    static List<DataSource> targetsOf(DataSource database) {
         try {
-            return of(database).map(routing -> ReflectionUtils.invokeMethod(TARGET, routing));
+            AbstractRoutingDataSource routing = of(database).orElse(null);
+            if (routing != null && !routing.getResolvedDataSources().isEmpty()) {
+                return Stream.concat(
+                                Stream.ofNullable(routing.getResolvedDefaultDataSource()),
+                                routing.getResolvedDataSources().values().stream())
+                        .flatMap(each -> targetsOf(each).stream())
+                        .toList();
+            }
+        } catch (IllegalStateException unresolved) {
+            // A subclass finds its targets in another way.
+        }
+        return List.of(database);
+    }
+
+    /** Returns the DataSource to which this thread would be routed now, which is this one unless it routes; empty if there is none. */
+    static Optional<DataSource> targetOf(DataSource database) {
+        try {
+            AbstractRoutingDataSource routing = of(database).orElse(null);
+            return routing == null
+                    ? Optional.of(database)
+                    : targetOf((DataSource) Objects.requireNonNull(ReflectionUtils.invokeMethod(TARGET, routing)));
         } catch (RuntimeException withoutTenant) {
             return Optional.empty();
         }

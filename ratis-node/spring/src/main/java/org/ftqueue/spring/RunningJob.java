@@ -29,13 +29,17 @@ final class RunningJob {
     /** Marks a transaction that began before the job and outlasts it: that of a test which runs jobs on its own thread. */
     private @Nullable TransactionSynchronization surrounding;
 
-    private @Nullable CancellationException refusedCommit;
+    /** Fails the job even if the method, or Spring around a callback, has caught it. */
+    private @Nullable RuntimeException failure;
 
     /** Describes the last rollback where Spring's own rules would have committed. */
     private @Nullable String addedRollback;
 
     private final OutsideOnce outsideOnce;
     private boolean inOnce;
+
+    /** Is true longer than {@link #inOnce}: until the listeners of that transaction have run. */
+    private boolean holdsOnce;
 
     private RunningJob(WorkItem item, OutsideOnce outsideOnce) {
         this.item = item;
@@ -48,6 +52,10 @@ final class RunningJob {
 
     static Optional<RunningJob> onThisThread() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    WorkItem item() {
+        return item;
     }
 
     /** Returns the handler, with {@link JobRollbackRules} for its transactions, and with results that follow them. */
@@ -63,9 +71,8 @@ final class RunningJob {
             } finally {
                 CURRENT.remove();
             }
-            if (job.refusedCommit != null) {
-                // The method has caught it, but its work is gone.
-                throw job.refusedCommit;
+            if (job.failure != null) {
+                throw job.failure;
             }
             if (job.addedRollback != null && !warned.getAndSet(true)) {
                 LOG.warn("job " + item.id() + " is done, but " + job.addedRollback
@@ -78,12 +85,25 @@ final class RunningJob {
     static WorkItem followingTransactions(WorkItem item) {
         item.passResultsThrough(result -> {
             if (inOwnTransaction()) {
-                AfterCommit.register("a result of job " + item.id(), result);
+                AfterCommit.register("a result of job " + item.id(), failingItsJob(result));
             } else {
                 result.run();
             }
         });
         return item;
+    }
+
+    /** At the commit of a transaction inside once, a push becomes a row. That can fail, and Spring would only log it. */
+    private static Runnable failingItsJob(Runnable result) {
+        Runnable change = () -> {
+            try {
+                result.run();
+            } catch (RuntimeException e) {
+                onThisThread().ifPresent(job -> job.failure = e);
+                throw e;
+            }
+        };
+        return result instanceof JobRun.GatedChange gated ? new JobRun.GatedChange(change, gated.dropped()) : change;
     }
 
     /** Returns whether this thread has a transaction, other than that of a test around the job. */
@@ -97,15 +117,32 @@ final class RunningJob {
                 && TransactionSynchronizationManager.getSynchronizations().contains(surrounding);
     }
 
-    /** Throws if the worker's interrupt is pending: the job will not be acknowledged, and may have skipped some of its steps. */
+    /** Throws if the worker's interrupt is pending: the job will not be acknowledged, and may have skipped some of its steps. Also throws if a once has lost a push. */
     void checkCommit(TransactionExecution transaction) {
         if (item.wasInterrupted() && Thread.currentThread().isInterrupted()) {
-            refusedCommit = new CancellationException("the job was interrupted, so its transaction is rolled back");
-            throw refusedCommit;
+            failure = new CancellationException("the job was interrupted, so its transaction is rolled back");
+            throw failure;
+        } else if (holdsOnce && failure != null) {
+            throw failure;
         }
         if (inOnce) {
             outsideOnce.commits(item, transaction);
         }
+    }
+
+    /** Runs the whole transaction of a once. */
+    static void holdingOnce(FtqTemplate.Work transaction) throws Exception {
+        Optional<RunningJob> job = onThisThread();
+        job.ifPresent(running -> running.holdsOnce = true);
+        try {
+            transaction.run();
+        } finally {
+            job.ifPresent(running -> running.holdsOnce = false);
+        }
+    }
+
+    boolean holdsOnce() {
+        return holdsOnce;
     }
 
     /** Calls the function of a once in this thread's transaction, and warns of the work that this does not cover. */

@@ -9,7 +9,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.QueueRef;
@@ -29,7 +28,6 @@ import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -65,44 +63,20 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         this.properties = properties;
     }
 
-    /** Makes the databases known, since the first job after a crash may owe pushes and call no once. */
+    /** Once writes its pushes to the outbox even if that is switched off for other transactions. Then the workers relay. */
     @Override
     public void afterSingletonsInstantiated() {
-        String[] schemas = properties.once().schemas().toArray(String[]::new);
-        beans.getBeanProvider(DataSource.class).ifUnique(bean -> {
-            DataSource database = OpenTransactions.target(bean);
-            Object withoutTenant = Routing.targetOf(database).orElse(database);
-            for (DataSource target : targetsOf(database)) {
-                named.add(target);
-                if (target.equals(withoutTenant)) {
-                    Once.addDatabase(target, schemas);
-                } else {
-                    Once.addDatabase(target, schemas);
-                }
-            }
-        });
+        if (!properties.outbox().enabled()) {
+            String[] schemas = properties.once().schemas().toArray(String[]::new);
+            beans.getBeanProvider(DataSource.class)
+                    .ifUnique(bean -> named.addAll(Routing.targetsOf(OpenTransactions.target(bean))));
+            named.forEach(target -> Once.addDatabase(target, schemas));
+        }
     }
 
     @Override
     public void destroy() {
         named.forEach(Once::removeDatabase);
-    }
-
-    /** Returns the targets of a DataSource that routes, or else the DataSource itself. */
-    private static List<DataSource> targetsOf(DataSource database) {
-        try {
-            AbstractRoutingDataSource routing = Routing.of(database).orElse(null);
-            if (routing != null && !routing.getResolvedDataSources().isEmpty()) {
-                return Stream.concat(
-                                Stream.ofNullable(routing.getResolvedDefaultDataSource()),
-                                routing.getResolvedDataSources().values().stream())
-                        .flatMap(each -> targetsOf(each).stream())
-                        .toList();
-            }
-        } catch (IllegalStateException unresolved) {
-            // A subclass finds its targets in another way.
-        }
-        return List.of(database);
     }
 
     @Override
@@ -162,8 +136,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         Optional<Expression> key =
                 worker.onceKey().filter(text -> !text.isEmpty()).map(new SpelExpressionParser()::parseExpression);
         String name = key.isPresent() ? worker.queue().toString() : WHOLE_JOB;
-        Once kept = Once.inNamed(database).withKeep(properties.once().keep());
-        Once settings = kept;
+        Once settings = Once.inNamed(database).withKeep(properties.once().keep());
         int transactionOrder = beans.getBeanProvider(BeanFactoryTransactionAttributeSourceAdvisor.class).stream()
                 .mapToInt(Ordered::getOrder)
                 .max()
@@ -198,11 +171,12 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         }
         DataSource database = OpenTransactions.target(beans.getBean(DataSource.class));
         if (properties.outbox().createTables()) {
-            createTables(targetsOf(database));
+            createTables(Routing.targetsOf(database));
         }
         if (properties.inMemory()) {
             beans.getBean(InMemoryFtq.class)
-                    .beforePurge(() -> targetsOf(database).forEach(each -> SpringOutbox.deleteRows(each, "ftq_once")));
+                    .beforePurge(() ->
+                            Routing.targetsOf(database).forEach(each -> SpringOutbox.deleteRows(each, "ftq_once")));
         }
         prepared = database;
         return database;

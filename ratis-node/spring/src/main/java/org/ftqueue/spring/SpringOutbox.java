@@ -4,52 +4,42 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.spring.DatabaseRelays.Target;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Writes to the outbox in Spring's transactions, and owns the relay. Thread-safe. */
+/** Writes to the outbox in Spring's transactions, and owns the relays. Thread-safe. */
 final class SpringOutbox implements JobOutbox, AutoCloseable {
     private static final Log LOG = LogFactory.getLog(FtqTemplate.class);
     private static final String OFF = "set ftqueue.outbox.enabled=false";
 
     private final DataSource database;
     private final FtqClient client;
-    private final OutboxRelay relay;
+    private final DatabaseRelays relays;
     private final boolean inMemory;
     private final Duration timeout;
 
-    /** Where a routing DataSource leads a thread without a tenant, such as the relay's. */
-    private final Optional<Object> relayed;
-
-    private final AtomicBoolean warnedOfRoute = new AtomicBoolean();
-
     SpringOutbox(DataSource database, FtqClient client, FtqProperties properties) {
         this.database = OpenTransactions.target(database);
-        this.relayed = Routing.targetOf(this.database);
         this.client = client;
         this.inMemory = properties.inMemory();
         this.timeout = inMemory ? Duration.ZERO : properties.timeout();
-        // In a test, the relay uses the connection that has just committed: the pool may have no other.
-        this.relay =
-                new OutboxRelay(inMemory ? new TransactionAwareDataSourceProxy(this.database) : this.database, client);
         try {
-            if (properties.outbox().createTables()) {
-                Outbox.createTables(database);
-            }
+            this.relays = new DatabaseRelays(this.database, client, properties);
         } catch (SQLException e) {
             throw new IllegalStateException(
                     "cannot create the tables of the outbox: " + e.getMessage() + "; fix that, or " + OFF, e);
@@ -57,37 +47,104 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     }
 
     @Override
-    public OutboxRelay relay() {
-        return relay;
+    public List<OutboxRelay> relays() {
+        return relays.all().stream().map(Target::relay).toList();
     }
 
     @Override
-    public void write(Row row) {
-        Connection connection = OpenTransactions.of(database)
-                .orElseThrow(() -> new IllegalStateException(
-                        "this transaction is not one of the primary DataSource, which has the outbox; push in one that is, or "
-                                + OFF))
-                .getConnection();
+    public void startRelays() {
+        relays.start();
+    }
+
+    @Override
+    public OutboxRelay.Backlog backlog() throws SQLException {
+        return relays.backlog();
+    }
+
+    @Override
+    public boolean add(QueueCommand command) {
+        Optional<ConnectionHolder> bound = OpenTransactions.of(database);
+        // A service that a listener has called leaves only the connection behind.
+        boolean afterService = bound.isPresent() && !TransactionSynchronizationManager.isSynchronizationActive();
         try {
-            row.insert(connection);
-            TransactionSynchronizationManager.registerSynchronization(new Commit(connection));
+            if (AfterCommit.inTransaction()) {
+                Connection connection = bound.orElseThrow(() -> new IllegalStateException(
+                                "this transaction is not one of the primary DataSource, which has the outbox;"
+                                        + " push in one that is, or " + OFF))
+                        .getConnection();
+                TransactionSynchronizationManager.registerSynchronization(
+                        new Commit(connection, insert(connection, command)));
+            } else if (AfterCommit.isEnding() || afterService) {
+                commitAlone(command, bound);
+            } else {
+                return false;
+            }
+            return true;
         } catch (SQLException e) {
             throw translated(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while a row was added to ftq_outbox", e);
         }
-        if (!relayed.equals(Routing.targetOf(database)) && !warnedOfRoute.getAndSet(true)) {
-            LOG.warn(
-                    "the DataSource has routed a push to another database than its default one, which alone is relayed;"
-                            + " start an OutboxRelay for each. This is logged once");
+    }
+
+    private Target insert(Connection connection, QueueCommand command) throws SQLException, InterruptedException {
+        Optional<Target> listed = relays.ofThisThread();
+        Target target = listed.orElse(relays.main());
+        if (listed.isEmpty()) {
+            target.relay()
+                    .requireServed(
+                            connection,
+                            "list that database in setTargetDataSources of the routing DataSource, or start an OutboxRelay for it");
+        }
+        target.relay().insert(connection, command);
+        return target;
+    }
+
+    /** Prefers the connection whose transaction has just ended. Listeners that all wait for a second one would exhaust the pool. */
+    private void commitAlone(QueueCommand command, Optional<ConnectionHolder> bound)
+            throws SQLException, InterruptedException {
+        boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        if (bound.isPresent() && AfterCommit.isEnding() && !readOnly && OpenTransactions.isOnlyResource(database)) {
+            relay(commitOn(bound.get().getConnection(), command), true);
+            return;
+        }
+        // The flag would route the connection to a replica.
+        TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+        Target target;
+        try (Connection separate = database.getConnection()) {
+            target = commitOn(separate, command);
+        } finally {
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
+        }
+        relay(target, false);
+    }
+
+    private Target commitOn(Connection connection, QueueCommand command) throws SQLException, InterruptedException {
+        Target target = insert(connection, command);
+        if (!connection.getAutoCommit()) {
+            connection.commit();
+        }
+        return target;
+    }
+
+    /** Has committed rows moved. A test need not wait for that. {@code connectionIsFree} is about the one that is bound to this thread. */
+    private void relay(Target target, boolean connectionIsFree) throws SQLException, InterruptedException {
+        if (!inMemory) {
+            target.relay().wake();
+        } else if (connectionIsFree) {
+            target.relay().flush();
+        } else {
+            new OutboxRelay(target.source(), client).flush();
         }
     }
 
     @Override
     public void awaitBatch(Label name) {
         try {
-            if (inMemory) {
-                moveRowsNow();
-            }
-            if (!relay.awaitBatch(name, timeout)) {
+            Target target = relays.ofThisThread().orElse(relays.main());
+            relay(target, !OpenTransactions.anyExcept(database));
+            if (!target.relay().awaitBatch(name, timeout)) {
                 throw new IllegalStateException("rows of batch '" + name
                         + "' still wait in ftq_outbox, so nothing was done; see the health of ftqueue, and try again");
             }
@@ -101,8 +158,10 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
 
     @Override
     public void purge() {
-        deleteRows(database, "ftq_outbox");
-        relay.forgetRefusals();
+        for (Target target : relays.all()) {
+            deleteRows(target.source(), "ftq_outbox");
+            target.relay().forgetRefusals();
+        }
     }
 
     /** Empties one of FTQueue's tables between two tests. */
@@ -123,11 +182,6 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
         }
     }
 
-    /** So a test need not wait for the relay. */
-    private void moveRowsNow() throws SQLException, InterruptedException {
-        (OpenTransactions.anyExcept(database) ? new OutboxRelay(database, client) : relay).flush();
-    }
-
     private static DataAccessException translated(SQLException e) {
         String task = "cannot use the table ftq_outbox";
         DataAccessException known = new SQLExceptionSubclassTranslator().translate(task, null, e);
@@ -137,11 +191,13 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     /** Follows the transaction of one row. */
     final class Commit implements TransactionSynchronization {
         private final Connection connection;
+        private final Target target;
         private boolean commitWasTried;
         private boolean beforeCompletion;
         private boolean afterCommit;
 
-        Commit(Connection connection) {
+        private Commit(Connection connection, Target target) {
+            this.target = target;
             this.connection = connection;
         }
 
@@ -191,14 +247,8 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
                                 "a job that is pushed after a commit can be lost while two databases have a transaction; push it before the commit");
                     }
                 }
-                if (inMemory && connection.isClosed()) {
-                    // Hibernate has given it back with the commit.
-                    new OutboxRelay(database, client).flush();
-                } else if (inMemory) {
-                    moveRowsNow();
-                } else {
-                    relay.wake();
-                }
+                // Hibernate may have given the connection back with the commit.
+                relay(target, ended && !connection.isClosed());
             } catch (SQLException e) {
                 throw translated(e);
             } catch (InterruptedException e) {
@@ -209,6 +259,6 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
 
     @Override
     public void close() {
-        relay.close();
+        relays.close();
     }
 }

@@ -18,6 +18,10 @@ record SpringTransactions(
         implements OnceTransactions {
     @Override
     public void commit(Steps steps) throws Exception {
+        RunningJob.holdingOnce(() -> run(steps));
+    }
+
+    private void run(Steps steps) throws Exception {
         if (OpenTransactions.of(database).isPresent()) {
             if (JobRun.of(item).policy().commitsAreShared()) {
                 throw new IllegalStateException(
@@ -38,7 +42,7 @@ record SpringTransactions(
                     database);
             TransactionSynchronizationManager.registerSynchronization(attempts);
             try {
-                new OnceCommit(item, steps, connection).work(transaction);
+                new OnceCommit(steps, connection).work(transaction);
             } catch (Exception thrown) {
                 attempts.throwIfRefused();
                 throw thrown;
@@ -87,6 +91,12 @@ record SpringTransactions(
                             + " last for its later services and pushes too; nothing is committed. Call FtqTemplate.once around the"
                             + " service that switches, or add @Transactional if all of the method belongs in that schema");
         }
+    }
+
+    /** In the transaction of a test, once has only a savepoint. */
+    @Override
+    public boolean isCurrent() {
+        return AfterCommit.inTransaction() && (OnceCommit.ownsThisTransaction() || !RunningJob.inOwnTransaction());
     }
 
     @Override

@@ -30,6 +30,7 @@ final class Supervisor {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final boolean hasWorkers;
     private @Nullable Thread thread;
+    private volatile Runnable startRelays = () -> {};
 
     private record Task(String subject, Runnable action) {}
 
@@ -56,8 +57,7 @@ final class Supervisor {
                     method,
                     observations.process(
                             method.queue().toString(),
-                            RunningJob.around(method.handler(
-                                    declarations.beans(), declarations.bodies(), settings.strictFields())))));
+                            RunningJob.around(method.handler(declarations.beans(), declarations.bodies())))));
         }
     }
 
@@ -65,6 +65,8 @@ final class Supervisor {
         return new Task(method.toString(), () -> {
             // No job runs before the limits of its queue are set.
             declarations.declareForUse(method.queue());
+            // A push in once needs a running relay.
+            startRelays.run();
             startWorker(method, handler);
         });
     }
@@ -110,14 +112,15 @@ final class Supervisor {
         pending.add(task);
     }
 
-    /** Runs the tasks on a thread that keeps an application with workers alive. {@code afterRound} is called on it after each round. */
-    synchronized void start(Runnable afterRound) {
+    /** Runs the tasks on a thread that keeps an application with workers alive. It starts the relays when their queues are declared. */
+    synchronized void start(Runnable relays) {
+        startRelays = relays;
         thread = new Thread(
                 () -> {
                     try {
                         do {
                             runPending();
-                            afterRound.run();
+                            startRelays.run();
                         } while (!stopped.await(RETRY_SECONDS, TimeUnit.SECONDS));
                     } catch (InterruptedException stopping) {
                         Thread.currentThread().interrupt();

@@ -40,13 +40,7 @@ import org.springframework.util.ReflectionUtils;
  * @param onceKey present with {@link FtqWorker#once}; an empty text stands for the idempotency key
  */
 record WorkerMethod(
-        String bean,
-        Method method,
-        List<Type> parameters,
-        Label queue,
-        WorkOptions options,
-        Optional<String> onceKey,
-        boolean pushOnce) {
+        String bean, Method method, List<Type> parameters, Label queue, WorkOptions options, Optional<String> onceKey) {
     /** A call of the method. {@code body} reads its argument; it gives the item if the method has no other. */
     @FunctionalInterface
     interface Call {
@@ -145,9 +139,7 @@ record WorkerMethod(
         if (queue.contains("${")) {
             throw new IllegalArgumentException("the property in " + queue + " is not set");
         }
-        if (!worker.once() && worker.pushOnce()) {
-            throw new IllegalArgumentException("pushOnce needs once = true");
-        } else if (!worker.once() && !worker.onceKey().isEmpty()) {
+        if (!worker.once() && !worker.onceKey().isEmpty()) {
             throw new IllegalArgumentException("onceKey needs once = true");
         }
         WorkOptions options = WorkOptions.of(queue)
@@ -161,13 +153,11 @@ record WorkerMethod(
                 parameters,
                 Label.of(queue),
                 worker.sameGroup() ? options.withSameGroup() : options,
-                worker.once() ? Optional.of(resolve.apply(worker.onceKey())) : Optional.empty(),
-                worker.pushOnce());
+                worker.once() ? Optional.of(resolve.apply(worker.onceKey())) : Optional.empty());
     }
 
     /** Returns a handler that calls the method through the bean's proxy, so that {@code @Transactional} applies. */
-    WorkHandler handler(BeanFactory beans, Bodies bodies, boolean strictFields) {
-        RenamedFields fields = new RenamedFields(bodies.json(), toString(), strictFields);
+    WorkHandler handler(BeanFactory beans, Bodies bodies) {
         Object target = beans.getBean(bean);
         Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
         ReflectionUtils.makeAccessible(invocable);
@@ -191,9 +181,7 @@ record WorkerMethod(
                         .around(this, target, plain);
         Optional<Type> type =
                 parameters.stream().filter(each -> !each.equals(WorkItem.class)).findFirst();
-        return item -> call.run(
-                item,
-                () -> type.isEmpty() ? item : fields.checked(item.bytes(), bodies.read(item.bytes(), type.get())));
+        return item -> call.run(item, () -> type.isEmpty() ? item : bodies.read(item.bytes(), type.get()));
     }
 
     @Override

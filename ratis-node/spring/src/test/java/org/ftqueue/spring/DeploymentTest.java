@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -42,7 +43,11 @@ class DeploymentTest {
 
     record Address(String town, String street) {}
 
-    record Mail(@JsonAlias("recipient") String to, Kind kind, Address address) {}
+    record Mail(
+            @JsonAlias("recipient") String to,
+            Kind kind,
+            Address address,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String note) {}
 
     static class Mailer {
         final List<Mail> sent = new CopyOnWriteArrayList<>();
@@ -84,42 +89,29 @@ class DeploymentTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void aRenamedFieldIsLoggedOnce(int jackson) {
+    void aRenameIsRetriedAndOtherChangesRun(int jackson) {
         withJackson(jackson).run(context -> {
-            try (LogLines log = new LogLines()) {
-                run(context, "{'email':'a','kind':'RECEIPT'}", "{'email':'b','kind':'RECEIPT'}");
-                assertThat(log.lines()).singleElement().asString().contains("queue 'mail'", "'email' and lacks 'to'");
-            }
-            assertThat(context.getBean(Mailer.class).sent).hasSize(2);
+            InMemoryFtq ftq = run(
+                    context,
+                    "{'email':'renamed','kind':'RECEIPT','address':null}",
+                    "{'to':'nested','kind':null,'address':{'city':'a','street':'b'}}",
+                    "{'recipient':'alias','kind':'RECEIPT','address':null}",
+                    "{'recipient':'alias and added field','kind':'RECEIPT'}",
+                    "{'to':'added fields'}",
+                    "{'to':'removed field, and no optional one','kind':null,'address':null,'urgent':true}");
+            assertThat(context.getBean(Mailer.class).sent)
+                    .map(Mail::to)
+                    .containsExactly(
+                            "alias", "alias and added field", "added fields", "removed field, and no optional one");
+            assertThat(ftq.items("mail"))
+                    .hasSize(2)
+                    .allMatch(item -> item.failure().orElseThrow().reason().contains("@JsonAlias"));
         });
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {2, 3})
-    void withStrictFieldsARenameIsRetriedAndOtherChangesRun(int jackson) {
-        withJackson(jackson)
-                .withPropertyValues("ftqueue.workers.strict-fields=true")
-                .run(context -> {
-                    InMemoryFtq ftq = run(
-                            context,
-                            "{'email':'renamed','kind':'RECEIPT','address':null}",
-                            "{'to':'nested','kind':null,'address':{'city':'a','street':'b'}}",
-                            "{'recipient':'alias','kind':'RECEIPT','address':null}",
-                            "{'to':'older'}",
-                            "{'to':'newer','kind':null,'address':null,'urgent':true}");
-                    assertThat(context.getBean(Mailer.class).sent)
-                            .map(Mail::to)
-                            .containsExactly("alias", "older", "newer");
-                    assertThat(ftq.items("mail"))
-                            .hasSize(2)
-                            .allMatch(item ->
-                                    item.failure().orElseThrow().reason().contains("@JsonAlias"));
-                });
     }
 
     @Test
     void aStoredStepWithARenamedFieldFailsItsJob() {
-        withJackson(3).withPropertyValues("ftqueue.workers.strict-fields=true").run(context -> {
+        withJackson(3).run(context -> {
             context.getBean(Mailer.class).also = item -> {
                 item.checkpoint("address", "{\"city\":\"a\",\"street\":\"b\"}");
                 context.getBean(FtqTemplate.class).readCheckpoint(item, "address", Address.class);

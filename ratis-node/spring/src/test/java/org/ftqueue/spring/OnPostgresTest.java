@@ -22,6 +22,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.FileSystemUtils;
 
 /** The starter's once on Debian's PostgreSQL. */
@@ -119,6 +120,19 @@ class OnPostgresTest {
                     .isEqualTo(2);
             assertThat(sql.queryForObject("SELECT balance FROM account", Long.class))
                     .isZero();
+        });
+    }
+
+    @Test
+    void aTenantsSearchPathDoesNotMoveTheOutbox() {
+        TransactionsTest.application(true).run(context -> {
+            JdbcTemplate sql = new JdbcTemplate(context.getBean(DataSource.class));
+            sql.execute("CREATE SCHEMA acme; CREATE TABLE acme.ftq_outbox (LIKE ftq_outbox INCLUDING ALL)");
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                sql.execute("SET LOCAL search_path = acme");
+                context.getBean(FtqTemplate.class).push("jobs", "a");
+            });
+            assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).containsExactly("a");
         });
     }
 

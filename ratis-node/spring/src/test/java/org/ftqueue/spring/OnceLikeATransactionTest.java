@@ -157,7 +157,7 @@ class OnceLikeATransactionTest {
                 .filter(worker -> worker.queue().toString().equals(queue))
                 .findAny()
                 .orElseThrow()
-                .handler(declared.beans(), declared.bodies(), false));
+                .handler(declared.beans(), declared.bodies()));
         try (InMemoryFtq ftq = new InMemoryFtq()) {
             ftq.create("jobs");
             ftq.push(queue, "a".repeat(CREDITS).split(""));

@@ -73,7 +73,7 @@ class OnceWorkerTest {
             Map<String, WorkHandler> handlers = declared.workers().stream()
                     .collect(Collectors.toMap(
                             worker -> worker.queue().toString(),
-                            worker -> RunningJob.around(worker.handler(declared.beans(), declared.bodies(), false))));
+                            worker -> RunningJob.around(worker.handler(declared.beans(), declared.bodies()))));
             scenario.run(database, (item, name, key, effect) -> {
                 Scripted.key = key;
                 context.getBean(Scripted.class).effect = () -> effect.apply(DataSourceUtils.getConnection(database));
@@ -227,8 +227,7 @@ class OnceWorkerTest {
                     ftq.push("bookings", "short", "too long".repeat(100));
                     ftq.runDueJobsTwice();
                     assertThat(Sql.run(database, "SELECT note FROM booking")).containsExactly("short");
-                    assertThat(Sql.run(database, "SELECT runs FROM ftq_once WHERE name = 'job'"))
-                            .containsExactly("2");
+                    assertThat(Sql.run(database, "SELECT name FROM ftq_once")).containsExactly("job");
                     assertThat(ftq.texts("jobs")).containsExactly("short");
                     assertThat(ftq.items("bookings")).hasSize(1);
                 });

@@ -3,32 +3,20 @@ package org.ftqueue.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.spring.TransactionsTest.application;
 
-import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import javax.sql.DataSource;
-import org.ftqueue.outbox.Outbox;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
-/** Work that neither once nor the outbox covers gets one warning. */
+/** Work that once does not cover gets one warning. */
 class OutsideOnceTest {
-    private static final ThreadLocal<String> TENANT = ThreadLocal.withInitial(() -> "");
-
     record Early() {}
 
     record Late() {}
@@ -119,52 +107,10 @@ class OutsideOnceTest {
                     .asString()
                     .contains("a crash skips");
             assertThat(warningsOfTwoJobs(ftq, "event"))
-                    .satisfiesExactly(
-                            line -> assertThat(line).contains("a crash skips"),
-                            line -> assertThat(line).contains("queue 'jobs'", "bypasses the outbox"));
+                    .singleElement()
+                    .asString()
+                    .contains("a crash skips");
         });
-    }
-
-    @Test
-    void aPushThatIsRoutedToATenantNeedsAFurtherRelay() throws SQLException {
-        DataSource tenant = new DriverManagerDataSource("jdbc:h2:mem:unrelayed;DB_CLOSE_DELAY=-1");
-        Outbox.createTables(tenant);
-        AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
-            @Override
-            protected Object determineCurrentLookupKey() {
-                return TENANT.get();
-            }
-        };
-        routing.setTargetDataSources(
-                Map.of("", new DriverManagerDataSource("jdbc:h2:mem:relayed;DB_CLOSE_DELAY=-1"), "acme", tenant));
-        application(true).withBean(DataSource.class, () -> routing).run(context -> {
-            TENANT.set("acme");
-            try (LogLines log = new LogLines()) {
-                context.getBean(TransactionTemplate.class)
-                        .executeWithoutResult(
-                                status -> context.getBean(FtqTemplate.class).push("jobs", "a"));
-                assertThat(log.lines()).anyMatch(line -> line.contains("an OutboxRelay for each"));
-            } finally {
-                TENANT.remove();
-            }
-        });
-    }
-
-    @Test
-    void aReactiveTransactionManagerIsNamed() {
-        try (GenericApplicationContext parent = new GenericApplicationContext();
-                LogLines log = new LogLines()) {
-            parent.refresh();
-            // It is never created, so the test needs no Reactor.
-            RootBeanDefinition manager = new RootBeanDefinition(ReactiveTransactionManager.class);
-            manager.setAutowireCandidate(false);
-            parent.registerBeanDefinition("r2dbc", manager);
-            application(false)
-                    .withParent(parent)
-                    .run(context -> assertThat(context).hasNotFailed());
-
-            assertThat(log.lines()).anyMatch(line -> line.contains("reactive transactions of bean 'r2dbc'"));
-        }
     }
 
     private static List<String> warningsOfTwoJobs(InMemoryFtq ftq, String queue) {

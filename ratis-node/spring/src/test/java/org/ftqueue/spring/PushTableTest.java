@@ -3,26 +3,33 @@ package org.ftqueue.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Level;
-import java.util.logging.Logger;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
@@ -38,12 +45,16 @@ class PushTableTest {
         BEFORE_COMPLETION_CALLBACK,
         AFTER_COMMIT_CALLBACK,
         AFTER_COMMIT_LISTENER,
-        AFTER_COMPLETION_LISTENER
+        AFTER_COMPLETION_LISTENER,
+        /** In the job, after its transaction or once has returned. */
+        NO_TRANSACTION
     }
 
     enum Through {
         NO_SERVICE,
         JOINING_SERVICE,
+        /** No service, but one has returned just before. In a listener, Spring then forgets the transaction. */
+        AFTER_A_SERVICE,
         NEW_TRANSACTION
     }
 
@@ -68,15 +79,28 @@ class PushTableTest {
     record Cell(Place place, Through through, Call call, Caller caller, FirstRun firstRun) {
         /** A request has no item and no retry. Two kinds of push are meant to outlast a rollback. */
         boolean exists() {
+            if (place == Place.NO_TRANSACTION) {
+                return caller != Caller.METHOD_ONCE && caller != Caller.REQUEST && firstRun != FirstRun.ROLLS_BACK;
+            }
             return caller == Caller.REQUEST
                     ? call == Call.PUSH && firstRun == FirstRun.SUCCEEDS
                     : firstRun != FirstRun.ROLLS_BACK
                             || (through != Through.NEW_TRANSACTION && place != Place.AFTER_COMPLETION_LISTENER);
         }
 
-        /** Without once, the retry commits a second transaction. */
-        int jobs() {
-            return caller == Caller.JOB && call == Call.PUSH && firstRun == FirstRun.FAILS_AFTER_THE_COMMIT ? 2 : 1;
+        /** SQLite has one writer at a time. */
+        boolean needsOneConnection() {
+            return through != Through.NEW_TRANSACTION;
+        }
+
+        /** Without once, the retry commits a second transaction. A push outside one is remembered. */
+        int jobs(boolean outbox) {
+            boolean direct = through == Through.NO_SERVICE || through == Through.AFTER_A_SERVICE;
+            boolean inListener = place == Place.AFTER_COMMIT_LISTENER || place == Place.AFTER_COMPLETION_LISTENER;
+            boolean repeatsTransaction = place == Place.NO_TRANSACTION
+                    ? !direct
+                    : caller == Caller.JOB && (outbox || !inListener || through != Through.AFTER_A_SERVICE);
+            return repeatsTransaction && call == Call.PUSH && firstRun == FirstRun.FAILS_AFTER_THE_COMMIT ? 2 : 1;
         }
     }
 
@@ -164,11 +188,13 @@ class PushTableTest {
         @FtqWorker("JOB")
         void job(int cell, WorkItem item) {
             services.joining(() -> order(cell, item));
+            afterwards(cell, item);
         }
 
         @FtqWorker("TEMPLATE_ONCE")
         void templateOnce(int cell, WorkItem item) throws Exception {
             jobs.once(item, "order", () -> order(cell, item));
+            afterwards(cell, item);
         }
 
         @FtqWorker(value = "METHOD_ONCE", once = true)
@@ -183,20 +209,50 @@ class PushTableTest {
             throw new OnPurpose();
         }
 
-        void order(int number, @Nullable WorkItem item) {
+        @FtqWorker(value = "member", once = true)
+        void member(String call, WorkItem item) {
+            PushOptions member = PushOptions.NONE.inBatch(Label.of("other"));
+            switch (call) {
+                case "push" -> jobs.push("jobs", call, member);
+                case "result" -> jobs.pushResult(item, "jobs", call, member);
+                default -> services.separate(() -> jobs.pushResult(item, "jobs", call, member));
+            }
+        }
+
+        private void afterwards(int number, WorkItem item) {
+            placed(number, item).at(Place.NO_TRANSACTION);
             Cell cell = CELLS.get(number);
-            FirstRun run = item != null && item.deliveries() == 1 ? cell.firstRun() : FirstRun.SUCCEEDS;
+            if (cell.place() == Place.NO_TRANSACTION
+                    && cell.firstRun() != FirstRun.SUCCEEDS
+                    && item.deliveries() == 1) {
+                throw new OnPurpose();
+            }
+        }
+
+        private Placed placed(int number, @Nullable WorkItem item) {
+            Cell cell = CELLS.get(number);
             Runnable push = switch (cell.call()) {
                 case PUSH -> () -> jobs.push("jobs", number);
                 case PUSH_RESULT -> () -> jobs.pushResult(Objects.requireNonNull(item), "jobs", number);
             };
-            Placed order = new Placed(
+            return new Placed(
                     cell.place(),
                     switch (cell.through()) {
                         case NO_SERVICE -> push;
                         case JOINING_SERVICE -> () -> services.joining(push);
+                        case AFTER_A_SERVICE ->
+                            () -> {
+                                services.joining(() -> {});
+                                push.run();
+                            };
                         case NEW_TRANSACTION -> () -> services.separate(push);
                     });
+        }
+
+        void order(int number, @Nullable WorkItem item) {
+            Cell cell = CELLS.get(number);
+            FirstRun run = item != null && item.deliveries() == 1 ? cell.firstRun() : FirstRun.SUCCEEDS;
+            Placed order = placed(number, item);
             order.at(Place.TRANSACTION);
             events.publishEvent(order);
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
@@ -208,7 +264,7 @@ class PushTableTest {
                 @Override
                 public void afterCommit() {
                     order.at(Place.AFTER_COMMIT_CALLBACK);
-                    if (run == FirstRun.FAILS_AFTER_THE_COMMIT) {
+                    if (run == FirstRun.FAILS_AFTER_THE_COMMIT && cell.place() != Place.NO_TRANSACTION) {
                         throw new OnPurpose();
                     }
                 }
@@ -240,30 +296,75 @@ class PushTableTest {
                         jpa ? AutoConfigurations.of(HibernateJpaAutoConfiguration.class) : AutoConfigurations.of())
                 .withPropertyValues("spring.datasource.hikari.auto-commit=" + autoCommit)
                 .run(context -> {
-                    assertThat(wrongCells(context)).isEmpty();
+                    assertThat(wrongCells(context, outbox, cell -> true)).isEmpty();
                     assertThatAPushAfterARollbackArrivesOrIsAnError(context);
                 });
     }
 
     @Test
-    void thePushOfAListenerThatAFailedRunCannotSendIsAnError() {
-        List<String> errors = new CopyOnWriteArrayList<>();
-        Logger log = Logger.getLogger("org.ftqueue.client.Worker");
-        log.setFilter(line -> line.getLevel().equals(Level.SEVERE) && !errors.add(line.getMessage()));
-        try {
-            shop(false).run(context -> {
-                InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
-                ftq.push("fails", "jobs");
-                ftq.runDueJobs();
-                assertThat(ftq.texts("jobs")).containsExactly("receipt");
-                assertThat(errors).isEmpty();
-                ftq.push("fails", "missing");
-                ftq.runDueJobs();
-                assertThat(errors).singleElement().asString().contains("a commit hook of once");
-            });
-        } finally {
-            log.setFilter(null);
-        }
+    void eachCellWithOneConnectionHasItsJobsOnSqlite(@TempDir Path directory) {
+        shop(true)
+                .withPropertyValues("spring.datasource.url=jdbc:sqlite:" + directory.resolve("shop.db"))
+                .run(context -> assertThat(wrongCells(context, true, Cell::needsOneConnection))
+                        .isEmpty());
+    }
+
+    /** Only a row of the outbox outlasts a refusal by the cluster. */
+    @ParameterizedTest(name = "JPA {0}, auto-commit {1}")
+    @CsvSource({"false,true", "false,false", "true,true", "true,false"})
+    void eachPushOfARequestWaitsForTheCluster(boolean jpa, boolean autoCommit) {
+        shop(true)
+                .withConfiguration(
+                        jpa ? AutoConfigurations.of(HibernateJpaAutoConfiguration.class) : AutoConfigurations.of())
+                .withPropertyValues("spring.datasource.hikari.auto-commit=" + autoCommit)
+                .run(context -> {
+                    InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+                    ftq.client().destroy(QueueRef.of(Label.of("jobs")), false).join();
+                    List<String> requests = request(context, cell -> true);
+                    assertThat(new JdbcTemplate(context.getBean(DataSource.class))
+                                    .queryForList("SELECT id FROM ftq_outbox"))
+                            .hasSameSizeAs(requests);
+                    ftq.create("jobs");
+                    context.getBean(JobOutbox.class).relays().get(0).flush();
+                    assertThat(ftq.texts("jobs")).containsExactlyInAnyOrderElementsOf(requests);
+                });
+    }
+
+    /** Runs the cells that are no jobs, and returns their bodies. */
+    private static List<String> request(BeanFactory beans, Predicate<Cell> chosen) {
+        List<Integer> cells = IntStream.range(0, CELLS.size())
+                .filter(cell -> CELLS.get(cell).caller() == Caller.REQUEST && chosen.test(CELLS.get(cell)))
+                .boxed()
+                .toList();
+        cells.forEach(cell -> beans.getBean(Services.class)
+                .joining(() -> beans.getBean(Shop.class).order(cell, null)));
+        return cells.stream().map(String::valueOf).toList();
+    }
+
+    @Test
+    void thePushOfAListenerOfOnceOutlastsAFailedRun() {
+        shop(true).run(context -> {
+            InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+            ftq.push("fails", "jobs");
+            ftq.runDueJobs();
+            assertThat(ftq.texts("jobs")).containsExactly("receipt");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"push", "result", "result of a new transaction"})
+    void aMemberOfAnotherBatchFailsItsOnce(String call) {
+        shop(true).run(context -> {
+            InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+            context.getBean(FtqTemplate.class).openBatch("other", "jobs", "");
+            ftq.push("member", call);
+            ftq.runDueJobs();
+            assertThat(ftq.items("member").get(0).failure().orElseThrow().reason())
+                    .contains("batch 'other'");
+            assertThat(ftq.texts("jobs")).isEmpty();
+            assertThat(new JdbcTemplate(context.getBean(DataSource.class)).queryForList("SELECT name FROM ftq_once"))
+                    .isEmpty();
+        });
     }
 
     private static ApplicationContextRunner shop(boolean outbox) {
@@ -273,15 +374,12 @@ class PushTableTest {
                 .withBean(Shop.class);
     }
 
-    private static List<String> wrongCells(BeanFactory beans) {
+    private static List<String> wrongCells(BeanFactory beans, boolean outbox, Predicate<Cell> chosen) {
         InMemoryFtq ftq = beans.getBean(InMemoryFtq.class);
-        for (int number = 0; number < CELLS.size(); number++) {
-            int cell = number;
+        request(beans, chosen);
+        for (int cell = 0; cell < CELLS.size(); cell++) {
             Caller caller = CELLS.get(cell).caller();
-            if (caller == Caller.REQUEST) {
-                beans.getBean(Services.class)
-                        .joining(() -> beans.getBean(Shop.class).order(cell, null));
-            } else {
+            if (caller != Caller.REQUEST && chosen.test(CELLS.get(cell))) {
                 ftq.push(caller.name(), String.valueOf(cell));
             }
         }
@@ -292,7 +390,7 @@ class PushTableTest {
         List<String> wrong = new ArrayList<>();
         for (int cell = 0; cell < CELLS.size(); cell++) {
             int count = Collections.frequency(arrived, String.valueOf(cell));
-            if (count != CELLS.get(cell).jobs()) {
+            if (chosen.test(CELLS.get(cell)) && count != CELLS.get(cell).jobs(outbox)) {
                 wrong.add(CELLS.get(cell) + " has " + count + " jobs\n");
             }
         }

@@ -128,7 +128,7 @@ class RetriesInOnceTest {
             jobs.pushResult(item, "jobs", "result");
         }
 
-        @FtqWorker(value = "service", once = true, onceKey = "'shared'", pushOnce = true)
+        @FtqWorker(value = "service", once = true, onceKey = "'shared'")
         void service(WorkItem item) throws Exception {
             service.retried(item);
         }

@@ -199,7 +199,7 @@ class StarterTest {
             Supervisor supervisor = new Supervisor(
                     context.getBean(Declarations.class),
                     context.getBean(JobObservations.class),
-                    new FtqProperties.Workers(true, Duration.ZERO, false));
+                    new FtqProperties.Workers(true, Duration.ZERO));
             supervisor.runPending();
             ftq.client().destroy(QueueRef.of(Label.of("receipts")), true).join();
             assertThatThrownBy(ftq::runDueJobs).hasMessageContaining("a worker has ended");

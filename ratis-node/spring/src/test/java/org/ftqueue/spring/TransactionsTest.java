@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -35,10 +37,13 @@ import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfigurat
 import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.Transactional;
@@ -209,11 +214,9 @@ class TransactionsTest {
                         QueueRef queue = QueueRef.of(Label.of("jobs"));
                         await().ignoreExceptions()
                                 .until(() -> node.client().size(queue).join() == 3);
-                        if (!outbox) {
-                            assertThat(node.client().pop(queue, 3).join())
-                                    .map(Item::text)
-                                    .containsExactly("a", "b", "c");
-                        }
+                        assertThat(node.client().pop(queue, 3).join())
+                                .map(Item::text)
+                                .containsExactly("a", "b", "c");
                     });
         }
     }
@@ -337,8 +340,77 @@ class TransactionsTest {
                     });
                     transactions.executeWithoutResult(status -> jobs.push("jobs", "a"));
                     transactions.executeWithoutResult(status -> afterCommit(() -> jobs.push("jobs", "b")));
-                    assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).containsExactly("a", "b");
+                    transactions.executeWithoutResult(status -> afterCompletion(() -> jobs.push("jobs", "c")));
+                    transactions.executeWithoutResult(status -> {
+                        afterCompletion(() -> jobs.push("jobs", "d"));
+                        status.setRollbackOnly();
+                    });
+                    assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).containsExactly("a", "b", "c", "d");
                 });
+    }
+
+    @Test
+    void aListenerPushesAfterAReadOnlyTransactionAndAfterOneOfAnotherDatabase() {
+        application(true).run(context -> {
+            FtqTemplate jobs = context.getBean(FtqTemplate.class);
+            TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
+            transactions.executeWithoutResult(outer -> {
+                jobs.push("jobs", "rolled back");
+                ofAnotherDatabase().executeWithoutResult(inner -> afterCompletion(() -> jobs.push("jobs", "a")));
+                outer.setRollbackOnly();
+            });
+            transactions.setReadOnly(true);
+            transactions.executeWithoutResult(status -> afterCompletion(() -> jobs.push("jobs", "b")));
+            assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).containsExactly("a", "b");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withoutADataSourceAPushWaitsInMemoryOnlyIfTheOutboxIsSwitchedOff(boolean outbox) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(FtqAutoConfiguration.class))
+                .withPropertyValues("ftqueue.in-memory=true", "ftqueue.outbox.enabled=" + outbox)
+                .withBean(FtqQueue.class, () -> FtqQueue.named("jobs"))
+                .run(context -> {
+                    Runnable order = () -> ofAnotherDatabase()
+                            .executeWithoutResult(
+                                    status -> context.getBean(FtqTemplate.class).push("jobs", "a"));
+                    if (outbox) {
+                        assertThatThrownBy(order::run).hasMessageContaining("ftqueue.outbox.enabled=false");
+                    } else {
+                        order.run();
+                    }
+                    assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).hasSize(outbox ? 0 : 1);
+                });
+    }
+
+    @Test
+    void withAReactiveManagerOnlyABlockingTransactionOrAnExplicitCallPushes() {
+        try (GenericApplicationContext parent = new GenericApplicationContext()) {
+            parent.refresh();
+            // It is never created, so the test needs no Reactor.
+            RootBeanDefinition manager = new RootBeanDefinition(ReactiveTransactionManager.class);
+            manager.setAutowireCandidate(false);
+            parent.registerBeanDefinition("r2dbc", manager);
+            application(true).withParent(parent).run(context -> {
+                FtqTemplate jobs = context.getBean(FtqTemplate.class);
+                for (Runnable call : List.<Runnable>of(
+                        () -> jobs.push("jobs", "refused"),
+                        () -> jobs.withoutRemembering().pushForId("jobs", "refused"),
+                        () -> jobs.openBatch("batch", "jobs", "refused"),
+                        () -> jobs.closeBatch("batch"))) {
+                    assertThatThrownBy(call::run).hasMessageContainingAll("'r2dbc'", "outsideReactiveTransaction");
+                }
+                new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                        .executeWithoutResult(status -> {
+                            jobs.push("jobs", "a");
+                            afterCompletion(() -> jobs.push("jobs", "b"));
+                        });
+                jobs.outsideReactiveTransaction().push("jobs", "c");
+                assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).containsExactly("a", "b", "c");
+            });
+        }
     }
 
     @AutoConfiguration(after = FtqAutoConfiguration.class)
