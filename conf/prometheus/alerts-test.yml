@@ -199,7 +199,7 @@ tests:
           - exp_labels: {job: 'ftqueue-outbox', severity: 'critical'}
             exp_annotations:
               summary: 'Jobs have waited in the outbox of ftqueue-outbox for over 5 minutes'
-              description: 'Read the relay''s log, and the column refusal of the table ftq_outbox.'
+              description: 'Read the relay''s log, or list the rows with ftq outbox unsent.'
       - {eval_time: 7m, alertname: FtqueueRelayStuck, exp_alerts: []}
       - {eval_time: 20m, alertname: FtqueueRelayStuck, exp_alerts: []}
   # A healthy relay raises none.

@@ -187,7 +187,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Jobs have waited in the outbox of {{ $labels.job }} for over 5 minutes
-          description: Read the relay's log, and the column refusal of the table ftq_outbox.
+          description: Read the relay's log, or list the rows with ftq outbox unsent.
 
   - name: ftqueue-room
     rules:

@@ -1,6 +1,7 @@
 package org.ftqueue.it.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class PreviousOutboxIT {
     @Test
+    @SuppressWarnings("try") // The old relay also ends before its block does.
     void eachRelaySendsTheRowsOfTheOtherVersionOnce() throws Exception {
         DataSource database = SharedDatabases.postgres().dataSource();
         SharedCluster.ONE_NODE.destroyQueues();
@@ -55,6 +58,31 @@ class PreviousOutboxIT {
             assertThat(Sql.run(database, "SELECT id FROM ftq_outbox")).isEmpty();
             new OutboxRelay(database, client).flush();
             assertThat(client.pop(jobs, 3).join()).map(Item::text).containsExactly("old", "new");
+
+            // The old relay knows no roles, and takes the checkpoint whenever it is first.
+            List<String> numbers =
+                    IntStream.range(0, 500).mapToObj(String::valueOf).toList();
+            OutboxRelay relay = new OutboxRelay(database, client);
+            try (relay;
+                    AutoCloseable running = (AutoCloseable) oldRelay) {
+                relay.start();
+                running.getClass().getMethod("start").invoke(running);
+                for (String number : numbers) {
+                    Outbox.push(connection, "jobs", number);
+                    relay.wake();
+                    running.getClass().getMethod("wake").invoke(running);
+                }
+                await().until(() ->
+                        Sql.run(connection, "SELECT id FROM ftq_outbox").isEmpty());
+                running.close();
+                Outbox.push(connection, "jobs", "alone");
+                relay.wake();
+                await().until(() ->
+                        Sql.run(connection, "SELECT id FROM ftq_outbox").isEmpty());
+                assertThat(relay.isActive()).isTrue();
+            }
+            assertThat(client.pop(jobs, 500).join()).map(Item::text).isEqualTo(numbers);
+            assertThat(client.pop(jobs, 500).join()).map(Item::text).containsExactly("alone");
         }
     }
 

@@ -2,20 +2,29 @@ package org.ftqueue.it.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxCases;
+import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.Sql;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +52,48 @@ abstract class ServerOutboxCases extends OutboxCases {
         } finally {
             threads.shutdown();
         }
+    }
+
+    /** The pool's only connection keeps the setting of its last user, and the tenant has tables of the same names. */
+    @Test
+    void aTenantsSchemaChangesNeitherWhereRowsGoNorWhereTheRelayLooks() throws Exception {
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                HikariDataSource one = new HikariDataSource()) {
+            one.setDataSource(unpooled());
+            one.setMaximumPoolSize(1);
+            ftq.create("jobs");
+            OutboxRelay relay = new OutboxRelay(one, ftq.client());
+            relay.flush();
+            Label checkpoint = Outbox.checkpointQueue(database());
+            boolean postgres;
+            try (Connection connection = one.getConnection()) {
+                postgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+                Sql.run(connection, "CREATE SCHEMA tenant");
+                Sql.run(connection, postgres ? "SET search_path = tenant" : "USE tenant");
+            }
+            try {
+                Outbox.createTables(one);
+                try (Connection connection = one.getConnection()) {
+                    relay.requireServed(connection, "");
+                    relay.insert(
+                            connection,
+                            new QueueCommand.Push(
+                                    QueueRef.of(Label.of("jobs")), List.of(Item.of("a")), PushOptions.NONE));
+                }
+                assertThat(Sql.run(database(), "SELECT id FROM ftq_outbox")).hasSize(1);
+                relay.flush();
+                assertThat(ftq.texts("jobs")).containsExactly("a");
+                assertThat(Sql.run(database(), "SELECT id FROM ftq_outbox")).isEmpty();
+                assertThat(Outbox.checkpointQueue(database())).isEqualTo(checkpoint);
+                assertThat(Sql.run(one, "SELECT id FROM ftq_outbox_identity")).isEmpty();
+            } finally {
+                Sql.run(database(), "DROP SCHEMA tenant" + (postgres ? " CASCADE" : ""));
+            }
+        }
+    }
+
+    private DataSource unpooled() {
+        return ((HikariDataSource) database()).getDataSource();
     }
 
     /** Returns a source that chooses the server for each statement, as a load-balancing proxy does. */

@@ -117,7 +117,12 @@ class OutboxCommandIT {
                             .get(0)
                             .replace("ftq.", "")
                             .replace("receipts", queue));
-            awaitPage("/metrics", 200, "ftqueue_outbox_moved_total 1.0", "ftqueue_outbox_ready 1.0");
+            awaitPage(
+                    "/metrics",
+                    200,
+                    "ftqueue_outbox_moved_total 1.0",
+                    "ftqueue_outbox_ready 1.0",
+                    "ftqueue_outbox_active 1.0");
             assertThat(kinds(get("/metrics").body(), "# TYPE (\\S+) (\\S+)"))
                     .isEqualTo(kinds(
                             Files.readString(Path.of("../ratis-node/docs/reference/metrics.md")),
@@ -131,7 +136,8 @@ class OutboxCommandIT {
             awaitPage("/readyz", 503, "queues that do not exist");
             awaitPage("/metrics", 200, "ftqueue_outbox_size 2.0", "ftqueue_outbox_refusals 2.0");
             assertThat(get("/livez").statusCode()).isEqualTo(200);
-            Sql.run(database, "DELETE FROM ftq_outbox");
+            listAndDropBothRows(server.url());
+            assertThat(server.number("SELECT count(*) FROM ftq_outbox")).isZero();
 
             for (int row = 0; row < ROWS; row++) {
                 if (row == ROWS / 2) {
@@ -157,6 +163,32 @@ class OutboxCommandIT {
                 .startsWith(shown + "\n")
                 .contains("ttl_ms must be", "keeps trying", "works again")
                 .doesNotContain(SECRET, "\tat ");
+    }
+
+    private static void listAndDropBothRows(String url) {
+        InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(DESK.home())
+                .with("FTQ_CONNECT", NodeAddress.join(DESK.cluster().addresses()))
+                .with("FTQ_DATABASE_URL", url));
+        // A relay counts a refusal before it writes it into the row.
+        await().untilAsserted(() -> assertThat(ftq.done("outbox", "unsent", "-o", "json"))
+                .containsSubsequence(
+                        "\"pushesTo\":[\"misspelt\"],\"ageMillis\":",
+                        "\"state\":\"refused\"",
+                        "there is no queue",
+                        "ttl_ms must be"));
+        List<String> ids = ftq.done("outbox", "unsent", "-o", "plain")
+                .lines()
+                .map(line -> line.substring(0, line.indexOf('\t')))
+                .toList();
+        assertThat(ids).hasSize(2);
+        assertThat(ftq.run("outbox", "unsent", "--drop", ids.get(0)).err()).contains("1 row", "--yes");
+        assertThat(ftq.run("outbox", "unsent", "--yes", "--send", ids.get(0)).err())
+                .contains("only a relay sends");
+        assertThat(ftq.run("outbox", "unsent", "--yes", "--drop", ids.get(0), "999999")
+                        .err())
+                .contains("nothing was done");
+        assertThat(ftq.done("outbox", "unsent", "-o", "plain", "--yes", "--drop", ids.get(0), ids.get(1)))
+                .isEqualTo("2\n");
     }
 
     private static List<String> kinds(String text, String regex) {
@@ -186,6 +218,8 @@ class OutboxCommandIT {
     @Test
     void theSchemaIsPrintedAsItIs() {
         assertThat(DESK.inProcess().done("outbox", "schema", "mysql")).isEqualTo(Outbox.schema("mariadb"));
+        assertThat(DESK.inProcess().done("outbox", "schema", "sqlite"))
+                .contains("ftq_outbox (", "ftq_outbox_identity (", "ftq_once (");
         assertThat(DESK.inProcess().run("outbox", "schema", "oracle").code()).isEqualTo(2);
     }
 

@@ -127,7 +127,7 @@ final class OutputContract {
             Map.entry("sequencer start", "SequencerIT"),
             Map.entry("sqs gateway", "SqsGatewayCommandIT"),
             Map.entry("outbox relay", "OutboxCommandIT"),
-            Map.entry("outbox unsent", "OnceDeploymentsIT"),
+            Map.entry("outbox unsent", "OutboxCommandIT"),
             Map.entry("outbox create-tables", "OutboxCommandIT"),
             Map.entry("outbox checkpoint-queue", "SharedByTeamsIT"),
             Map.entry("outbox schema", "OutboxCommandIT"),

@@ -57,7 +57,7 @@ public abstract class OutboxCases {
 
     @BeforeEach
     protected void createTables() throws SQLException {
-        sql("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
+        Sql.dropOutbox(database());
         Outbox.createTables(database());
         ftq.create("jobs");
     }
@@ -89,7 +89,8 @@ public abstract class OutboxCases {
     protected void theBacklogHasTheRowsAndTheAgeOfTheOldest() throws Exception {
         assertThat(new OutboxRelay(database(), client).backlog()).isEqualTo(new OutboxRelay.Backlog(0, Duration.ZERO));
         commit("jobs", "a");
-        sql("UPDATE ftq_outbox SET created_at = created_at - INTERVAL '1' HOUR");
+        sql("UPDATE ftq_outbox SET created_at = "
+                + (Sql.isSqlite(database()) ? "datetime(created_at, '-1 hour')" : "created_at - INTERVAL '1' HOUR"));
         commit("jobs", "b");
         assertThat(new OutboxRelay(database(), client).backlog().rows()).isEqualTo(2);
         assertThat(new OutboxRelay(database(), client).backlog().age().toHours())
@@ -190,7 +191,7 @@ public abstract class OutboxCases {
     protected void aRefusedRowIsReportedAndHoldsBackOnlyItsQueue() throws Exception {
         String[] many = IntStream.range(0, 600).mapToObj(String::valueOf).toArray(String[]::new);
         commit("damaged", "x");
-        sql("UPDATE ftq_outbox SET push = SUBSTRING(push FROM 1 FOR 2)");
+        sql("UPDATE ftq_outbox SET push = SUBSTRING(push, 1, 2)");
         commit("missing", many);
         commit("jobs", "a");
         try (TestedRelay relay = relay()) {
@@ -307,8 +308,12 @@ public abstract class OutboxCases {
     protected void aReusedIdIsANewRow() throws Exception {
         commit("jobs", "a");
         relay().flush();
-        sql("TRUNCATE TABLE ftq_outbox"
-                + (new Statements(database()).dialect() == Dialect.MYSQL ? "" : " RESTART IDENTITY"));
+        sql(
+                switch (new Statements(database()).dialect()) {
+                    case POSTGRESQL, H2 -> "TRUNCATE TABLE ftq_outbox RESTART IDENTITY";
+                    case MYSQL -> "TRUNCATE TABLE ftq_outbox";
+                    case SQLITE -> "DELETE FROM sqlite_sequence";
+                });
         commit("jobs", "b");
         relay().flush();
         assertThat(ftq.texts("jobs")).containsExactly("a", "b");
@@ -489,13 +494,15 @@ public abstract class OutboxCases {
     protected void theFirstFormatOfABatchIsRead() throws Exception {
         try (Connection connection = database().getConnection()) {
             OutboxTable.insert(
-                    connection, Outbox.TABLE,
+                    connection,
+                    Outbox.TABLE,
                     1,
                     "",
                     "b",
                     false,
                     HexFormat.of().parseHex("220162046a6f62730000000161000000009a7ec80000"));
-            OutboxTable.insert(connection, Outbox.TABLE, 2, "", "b", true, HexFormat.of().parseHex("230162"));
+            OutboxTable.insert(
+                    connection, Outbox.TABLE, 2, "", "b", true, HexFormat.of().parseHex("230162"));
         }
         relay().flush();
         assertThat(ftq.texts("jobs")).containsExactly("a");

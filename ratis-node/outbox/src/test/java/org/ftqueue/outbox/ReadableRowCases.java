@@ -56,7 +56,7 @@ public abstract class ReadableRowCases {
 
     @BeforeEach
     protected void createTables() throws SQLException {
-        sql("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
+        Sql.dropOutbox(database());
         Outbox.createTables(database());
         ftq.create("jobs");
     }
@@ -95,6 +95,10 @@ public abstract class ReadableRowCases {
                 Connection other = database().getConnection()) {
             failing.setAutoCommit(false);
             Sql.run(failing, "INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', 'rolled back')");
+            if (Sql.isSqlite(database())) {
+                // It has one writer at a time.
+                failing.rollback();
+            }
             Outbox.push(other, "jobs", "a");
             insert("queue, body", "'jobs', ?", "Grüße 🎈 \\ ' ");
             insert("queue, body", "'jobs', ''");
@@ -271,7 +275,7 @@ public abstract class ReadableRowCases {
 
     @Test
     protected void missingTablesAreExplained() throws Exception {
-        sql("DROP TABLE ftq_outbox, ftq_outbox_identity");
+        Sql.dropOutbox(database());
         assertThatThrownBy(this::flush).hasMessageContaining("ftq outbox create-tables");
     }
 
@@ -282,7 +286,10 @@ public abstract class ReadableRowCases {
     }
 
     private void insert(String columns, String values, Object... parameters) throws SQLException {
-        Sql.run(database(), "INSERT INTO ftq_outbox (" + columns + ") VALUES (" + values + ")", parameters);
+        String portable = Sql.isSqlite(database())
+                ? values.replaceAll("REPEAT\\(('.'), (\\d+)\\)", "replace(hex(zeroblob($2)), '00', $1)")
+                : values;
+        Sql.run(database(), "INSERT INTO ftq_outbox (" + columns + ") VALUES (" + portable + ")", parameters);
     }
 
     private List<String> sql(String sql) throws SQLException {

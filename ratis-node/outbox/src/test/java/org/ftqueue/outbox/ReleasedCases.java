@@ -27,7 +27,7 @@ public abstract class ReleasedCases {
 
     @BeforeEach
     protected void dropTables() throws SQLException {
-        sql("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
+        Sql.dropOutbox(database());
         ftq.create("jobs");
     }
 
@@ -47,12 +47,24 @@ public abstract class ReleasedCases {
     protected void theFirstFormatIsRead() throws Exception {
         Outbox.createTables(database());
         try (Connection connection = database().getConnection()) {
-            String place = Dialect.of(connection) == Dialect.H2 ? "" : "postgres.public";
+            String place = Dialect.of(connection) == Dialect.POSTGRESQL ? "postgres.public" : "";
             sql("INSERT INTO ftq_outbox_identity VALUES (1, 'ftq.outbox.1', '" + place + "')");
             OutboxTable.insert(
-                    connection, Outbox.TABLE, 7, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000161"));
+                    connection,
+                    Outbox.TABLE,
+                    7,
+                    "jobs",
+                    null,
+                    false,
+                    HexFormat.of().parseHex("0302046a6f627300010000000161"));
             OutboxTable.insert(
-                    connection, Outbox.TABLE, 8, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000162"));
+                    connection,
+                    Outbox.TABLE,
+                    8,
+                    "jobs",
+                    null,
+                    false,
+                    HexFormat.of().parseHex("0302046a6f627300010000000162"));
         }
         ftq.push("ftq.outbox.1", "\2");
         assertThatThrownBy(this::flush).hasMessageContaining("not a checkpoint of this version");

@@ -26,6 +26,7 @@ import org.ftqueue.testing.InMemoryFtq;
 /** The outbox tables that each release left, as SQL scripts with one row of each kind. Methods block. */
 final class ReleasedTables {
     private static final List<String> RELEASES = List.of("0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0");
+    private static final List<String> SQLITE_RELEASES = List.of("0.10.0-sqlite");
     private static final Label BATCH = Label.of("import");
     private static final Label LATE_BATCH = Label.of("late");
     private static final Attributes ATTRIBUTES = new Attributes(Map.of("note", "Grüße 🎈"));
@@ -45,7 +46,7 @@ final class ReleasedTables {
 
     private ReleasedTables() {}
 
-    /** Fills an empty H2 database with this build, and returns the script that makes the same tables. */
+    /** Fills an empty H2 or SQLite database with this build, and returns the script that makes the same tables. */
     static String record(DataSource database) throws Exception {
         Outbox.createTables(database);
         try (InMemoryFtq ftq = new InMemoryFtq();
@@ -70,7 +71,7 @@ final class ReleasedTables {
             for (String row : READABLE_ROWS) {
                 Sql.run(connection, "INSERT INTO ftq_outbox " + row);
             }
-            return Outbox.schema("h2")
+            return Outbox.schema(Sql.isSqlite(database) ? "sqlite" : "h2")
                     + inserts(
                             connection,
                             "ftq_outbox",
@@ -83,13 +84,14 @@ final class ReleasedTables {
 
     /** Replaces the tables with those of each release, and checks that this build adds to them and relays every row. */
     static void assertRelayed(DataSource database, boolean addColumns) throws Exception {
-        for (String release : RELEASES) {
+        for (String release : Sql.isSqlite(database) ? SQLITE_RELEASES : RELEASES) {
             try (InMemoryFtq ftq = new InMemoryFtq();
                     Connection connection = database.getConnection();
                     Statement statement = connection.createStatement()) {
-                statement.execute("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity, ftq_once");
+                Sql.dropOutbox(database);
+                statement.execute("DROP TABLE IF EXISTS ftq_once");
                 String script = resource("released-" + release + ".sql");
-                statement.execute(Dialect.of(connection) == Dialect.H2 ? script : forPostgres(script));
+                statement.executeUpdate(Dialect.of(connection) == Dialect.POSTGRESQL ? forPostgres(script) : script);
                 ftq.create("jobs", "later", "members", "missing", "then", "readable");
                 ftq.client()
                         .transaction(List.of(new QueueCommand.OpenBatch(

@@ -12,6 +12,15 @@ import javax.sql.DataSource;
 public final class Sql {
     private Sql() {}
 
+    static void dropOutbox(DataSource database) throws SQLException {
+        run(database, "DROP TABLE IF EXISTS ftq_outbox");
+        run(database, "DROP TABLE IF EXISTS ftq_outbox_identity");
+    }
+
+    static boolean isSqlite(DataSource database) throws SQLException {
+        return new Statements(database).dialect() == Dialect.SQLITE;
+    }
+
     public static List<String> run(DataSource database, String sql, Object... parameters) throws SQLException {
         try (Connection connection = database.getConnection()) {
             return run(connection, sql, parameters);

@@ -49,6 +49,7 @@ final class RelayMonitor implements AutoCloseable {
                 "ftqueue_outbox_refusals",
                 "Queues and batches that wait for a refused row",
                 () -> relay.refusals().size());
+        gauge("ftqueue_outbox_active", "1 while this relay is the active one", () -> relay.isActive() ? 1 : 0);
         gauge("ftqueue_outbox_ready", "1 while /readyz answers 200", () -> Health.passed(checks()) ? 1 : 0);
         FunctionCounter.builder("ftqueue_outbox_moved_total", relay, OutboxRelay::moved)
                 .description("Rows that this relay has moved to the cluster")

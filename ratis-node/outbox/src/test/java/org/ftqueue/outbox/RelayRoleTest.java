@@ -1,0 +1,341 @@
+package org.ftqueue.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.WorkerFaultException;
+import org.ftqueue.testing.GuardedNode;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Active relays and standbys. The test takes the place of their threads, in virtual time. */
+class RelayRoleTest {
+    /** A standby's longest pause, its second look, and the round. */
+    private static final long STANDBY_MILLIS = 6_300;
+
+    private final GuardedNode node = new GuardedNode();
+    private final FtqClient admin = node.client(Set.of());
+    private final List<Member> members = new ArrayList<>();
+    private final AtomicInteger statements = new AtomicInteger();
+    private final Logger logger = Logger.getLogger(OutboxRelay.class.getName());
+    private final List<LogRecord> log = new CopyOnWriteArrayList<>();
+    private final Handler collector = new Handler() {
+        @Override
+        public void publish(LogRecord event) {
+            log.add(event);
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
+    };
+
+    private DataSource database;
+    private volatile long nowMillis;
+
+    /** A relay, and what its thread would wait for. */
+    private final class Member {
+        final OutboxRelay relay;
+        long dueMillis = nowMillis;
+        boolean wakes;
+
+        Member(Set<String> missingRights) {
+            relay = relay(missingRights);
+        }
+
+        void wake() {
+            dueMillis = wakes ? nowMillis : dueMillis;
+        }
+    }
+
+    @BeforeEach
+    void createTables() throws SQLException {
+        JdbcDataSource h2 = new JdbcDataSource();
+        h2.setURL("jdbc:h2:mem:roles;DB_CLOSE_DELAY=-1");
+        database = h2;
+        Sql.dropOutbox(database);
+        new Schema(database).create();
+        admin.create(Label.of("jobs")).join();
+        admin.create(Label.of("mail")).join();
+        logger.addHandler(collector);
+    }
+
+    @AfterEach
+    void close() {
+        logger.removeHandler(collector);
+        node.close();
+    }
+
+    @Test
+    void twentyIdleRelaysCostAtMostTwiceOne() throws Exception {
+        join();
+        int ofOne = statementsIn(100_000);
+        assertThat(ofOne).isBetween(2_000, 2_020);
+        IntStream.range(1, 20).forEach(i -> join());
+        pass(STANDBY_MILLIS);
+        long checkpoints = checkpoints();
+        assertThat(statementsIn(100_000)).isBetween(ofOne, 2 * ofOne);
+        assertThat(checkpoints() - checkpoints).isOne();
+        assertThat(active()).containsExactly(members.get(19));
+    }
+
+    @Test
+    void theActiveRelayMovesARowWithinOnePollAndWokenStandbysDoNotFight() throws Exception {
+        IntStream.range(0, 20).forEach(i -> join());
+        pass(STANDBY_MILLIS);
+        for (int row = 1; row <= 300; row++) {
+            commit("jobs");
+            members.get(row % 19).wake();
+            pass(50);
+            assertThat(size("jobs")).isEqualTo(row);
+        }
+        assertThat(members.get(19).relay.moved()).isEqualTo(300);
+    }
+
+    @Test
+    void aStandbyTakesOverWhenARowWaitsOrTheCheckpointIsOld() throws Exception {
+        List<Member> all = List.of(join(), join(), join(), join());
+        pass(STANDBY_MILLIS);
+
+        members.remove(all.get(3));
+        commit("jobs");
+        pass(STANDBY_MILLIS);
+        assertThat(size("jobs")).isOne();
+        assertThat(active()).hasSize(1);
+
+        members.removeAll(active());
+        pass(1_000);
+        commit("jobs");
+        Member woken = members.get(0);
+        woken.wake();
+        pass(200);
+        assertThat(size("jobs")).isEqualTo(2);
+
+        pass(STANDBY_MILLIS);
+        members.removeAll(active());
+        pass(80_000);
+        assertThat(active()).isEmpty();
+        pass(25_000);
+        assertThat(active()).hasSize(1);
+    }
+
+    @Test
+    void aRowThatTheActiveRelayMayNotPushIsMovedByAStandbyThatMay() throws Exception {
+        Member permitted = join();
+        Member restricted = join(Set.of("mail"));
+        pass(STANDBY_MILLIS);
+        assertThat(active()).containsExactly(restricted);
+        commit("mail");
+        commit("jobs");
+        pass(2 * STANDBY_MILLIS);
+        assertThat(List.of(size("mail"), size("jobs"))).containsExactly(1L, 1L);
+        assertThat(permitted.relay.moved()).isOne();
+        assertThat(restricted.relay.refusals()).isEmpty();
+    }
+
+    @Test
+    void noStandbyTakesTheActiveRoleForRowsThatItCannotMoveEither() throws Exception {
+        List<Member> all = List.of(join(), join(), join(Set.of("mail")), join());
+        pass(STANDBY_MILLIS);
+        commit("missing");
+        Sql.run(database, "INSERT INTO ftq_outbox (queue, body, batch) VALUES ('jobs', 'x', 'unknown')");
+        Sql.run(database, "INSERT INTO ftq_outbox (queue, body, ttl_ms) VALUES ('jobs', 'x', -1)");
+        for (int second = 0; second < 30; second++) {
+            pass(1_000);
+            assertThat(active()).containsExactly(all.get(3));
+        }
+        assertThat(all).allMatch(member -> member.relay.refusals().size() == 3);
+
+        members.remove(all.get(3));
+        admin.create(Label.of("missing")).join();
+        pass(2 * STANDBY_MILLIS);
+        assertThat(size("missing")).isOne();
+    }
+
+    @Test
+    void aRelayWithoutTheRightsOnItsQueueLogsOneErrorAndWorksAfterTheGrant() throws Exception {
+        Set<String> missing = ConcurrentHashMap.newKeySet();
+        missing.add(GuardedNode.READ);
+        Member member = join(missing);
+        commit("jobs");
+        assertThat(statementsIn(600_000)).isLessThan(150);
+        assertThat(log).singleElement().satisfies(event -> {
+            assertThat(event.getLevel()).isEqualTo(Level.SEVERE);
+            assertThat(event.getMessage())
+                    .endsWith("run: ftq access grant shop read,push,take,manage " + Outbox.checkpointQueue(database));
+        });
+        missing.clear();
+        pass(5_000);
+        assertThat(size("jobs")).isOne();
+        assertThat(active()).containsExactly(member);
+    }
+
+    @Test
+    void aDatabaseIsServedByAStartedRelayWithItsRightsOrByAFreshCheckpoint() throws Exception {
+        OutboxRelay unstarted = relay(Set.of());
+        assertFault(unstarted, "no relay is known to serve this database; the remedy");
+        try (OutboxRelay denied = relay(Set.of(GuardedNode.READ))) {
+            denied.start();
+            OutboxCases.eventually(() -> denied.failure().isPresent());
+            assertFault(denied, "run: ftq access grant shop");
+            assertFault(unstarted, "the remedy");
+        }
+        join();
+        pass(400_000);
+        requireServed(unstarted);
+        members.clear();
+        pass(200_000);
+        assertFault(unstarted, "the remedy");
+        try (OutboxRelay started = relay(Set.of())) {
+            started.start();
+            requireServed(started);
+        }
+    }
+
+    @Test
+    void aRelayIsSilentAboutADatabaseWithoutTablesAndFindsThemLater() throws Exception {
+        Sql.dropOutbox(database);
+        try (OutboxRelay relay = relay(Set.of())) {
+            relay.startIfUsed();
+            relay.awaitStart();
+            assertFault(relay, "ftq outbox create-tables");
+            assertThat(relay.failure()).isEmpty();
+            assertThat(log).isEmpty();
+            new Schema(database).create();
+            OutboxCases.eventually(relay::isActive);
+            requireServed(relay);
+        }
+    }
+
+    @Test
+    void aStandbyMovesTheWaitingRowsAtItsEnd() throws Exception {
+        OutboxRelay ending = relay(Set.of());
+        ending.start();
+        OutboxCases.eventually(ending::isActive);
+        join();
+        pass(STANDBY_MILLIS);
+        members.clear();
+        OutboxCases.eventually(() -> !ending.isActive());
+        commit("jobs");
+        ending.close();
+        OutboxCases.eventually(() -> size("jobs") == 1);
+    }
+
+    @Test
+    void anIdleRelayTakesNoWriteLockOfSqlite(@TempDir Path directory) throws Exception {
+        database = SqliteOutboxTest.sqlite(directory);
+        new Schema(database).create();
+        join();
+        commit("jobs");
+        pass(1_000);
+        long checkpoints = checkpoints();
+        try (Connection writer = database.getConnection()) {
+            Sql.run(writer, "BEGIN IMMEDIATE");
+            pass(70_000);
+            assertThat(checkpoints()).isEqualTo(checkpoints + 1);
+        }
+        assertThat(log).isEmpty();
+    }
+
+    private void assertFault(OutboxRelay relay, String part) {
+        assertThatThrownBy(() -> requireServed(relay))
+                .isInstanceOf(WorkerFaultException.class)
+                .hasMessageContaining(part);
+    }
+
+    private void requireServed(OutboxRelay relay) throws Exception {
+        try (Connection connection = database.getConnection()) {
+            relay.requireServed(connection, "the remedy");
+        }
+    }
+
+    /** Each statement of a relay takes a connection. */
+    private OutboxRelay relay(Set<String> missingRights) {
+        DataSource counting = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (source, open, none) -> {
+                    statements.incrementAndGet();
+                    return database.getConnection();
+                });
+        return new OutboxRelay(counting, node.client(missingRights), () -> TimeUnit.MILLISECONDS.toNanos(nowMillis));
+    }
+
+    private Member join() {
+        return join(Set.of());
+    }
+
+    private Member join(Set<String> missingRights) {
+        Member member = new Member(missingRights);
+        members.add(member);
+        return member;
+    }
+
+    private void pass(long millis) throws InterruptedException {
+        long endMillis = nowMillis + millis;
+        while (true) {
+            Member next = members.stream()
+                    .filter(member -> member.dueMillis <= endMillis)
+                    .min(Comparator.comparingLong(member -> member.dueMillis))
+                    .orElse(null);
+            long untilMillis = next == null ? endMillis : next.dueMillis;
+            node.advance(untilMillis - nowMillis);
+            nowMillis = untilMillis;
+            if (next == null) {
+                return;
+            }
+            RelayRole.Pause pause = next.relay.attempt();
+            next.dueMillis = nowMillis + pause.millis();
+            next.wakes = pause.endsAtWake();
+        }
+    }
+
+    private int statementsIn(long millis) throws InterruptedException {
+        statements.set(0);
+        pass(millis);
+        return statements.get();
+    }
+
+    private List<Member> active() {
+        return members.stream().filter(member -> member.relay.isActive()).toList();
+    }
+
+    private long checkpoints() throws SQLException {
+        return admin.details(QueueRef.of(Outbox.checkpointQueue(database)))
+                .join()
+                .summary()
+                .pushed();
+    }
+
+    private long size(String queue) {
+        return admin.size(QueueRef.of(Label.of(queue))).join();
+    }
+
+    private void commit(String queue) throws SQLException {
+        Sql.run(database, "INSERT INTO ftq_outbox (queue, body) VALUES (?, 'x')", queue);
+    }
+}
