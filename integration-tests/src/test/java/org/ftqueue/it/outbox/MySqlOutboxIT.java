@@ -303,6 +303,8 @@ class MySqlOutboxIT extends ServerOutboxCases {
             Sql.run(connection, insert);
             Sql.run(replica.dataSource(), insert);
             Sql.run(replica.dataSource(), "SET GLOBAL read_only = ON");
+            assertThat(new OutboxRelay(replica.dataSource(), ftq.client()).findTables())
+                    .isFalse();
             language().relay(pool, ftq.client()).flush();
 
             // Each of a relay's reads is in turn the only one that goes astray.

@@ -147,6 +147,8 @@ class PostgresOutboxIT extends ServerOutboxCases {
                 await().until(() -> standby.number("SELECT (pg_get_wal_replay_pause_state() = 'paused')::int") == 1);
                 language().relay(pool, ftq.client()).flush();
                 assertThat(standby.number("SELECT count(*) FROM ftq_outbox")).isOne();
+                assertThat(new OutboxRelay(standby.dataSource(), ftq.client()).findTables())
+                        .isFalse();
 
                 // Each of a relay's reads is in turn the only one that goes astray.
                 for (int stray = 1; ; stray++) {

@@ -26,7 +26,8 @@ enum Dialect {
             case "MySQL", "MariaDB" -> MYSQL;
             case "SQLite" -> SQLITE;
             case "H2" -> H2;
-            default -> throw new SQLException("the outbox needs PostgreSQL, MySQL, MariaDB, SQLite or H2, not " + product);
+            default ->
+                throw new SQLException("the outbox needs PostgreSQL, MySQL, MariaDB, SQLite or H2, not " + product);
         };
     }
 
@@ -56,11 +57,20 @@ enum Dialect {
         return switch (this) {
             // Plain SQL raises an error with a text of its own only by a cast that fails.
             case POSTGRESQL ->
-                "(SELECT CAST(CASE WHEN pg_is_in_recovery() THEN '" + STANDBY + "' ELSE 'true' END AS BOOLEAN))";
-            // Here a cast only warns, but an overflow is an error. Later versions of MariaDB give read_only as a word.
-            case MYSQL ->
-                "EXP(IF(CAST(@@global.read_only AS BINARY) IN ('0', 'OFF') AND NOT @@global.innodb_read_only, 0, 1000)) = 1";
+                "(SELECT CAST(CASE WHEN " + isStandby() + " THEN '" + STANDBY + "' ELSE 'true' END AS BOOLEAN))";
+            // Here a cast only warns, but an overflow is an error.
+            case MYSQL -> "EXP(IF(" + isStandby() + ", 1000, 0)) = 1";
             case SQLITE, H2 -> "TRUE";
+        };
+    }
+
+    /** Returns a condition that is true on a standby. */
+    String isStandby() {
+        return switch (this) {
+            case POSTGRESQL -> "pg_is_in_recovery()";
+            // Later versions of MariaDB give read_only as a word.
+            case MYSQL -> "(CAST(@@global.read_only AS BINARY) NOT IN ('0', 'OFF') OR @@global.innodb_read_only)";
+            case SQLITE, H2 -> "FALSE";
         };
     }
 

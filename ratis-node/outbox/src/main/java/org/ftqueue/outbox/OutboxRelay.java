@@ -108,7 +108,7 @@ public final class OutboxRelay implements AutoCloseable {
         start();
     }
 
-    /** As {@link #start()}, but reports no failure until it has found the tables. For FTQueue's own libraries, not for applications. */
+    /** As {@link #start()}, but reports no failure until it has found the tables on a primary. For FTQueue's own libraries, not for applications. */
     public void startIfUsed() {
         if (!started.get()) {
             mayBeUnused = true;
@@ -210,11 +210,15 @@ public final class OutboxRelay implements AutoCloseable {
     }
 
     /**
-     * Resolves the qualified name of the tables on a connection of its own, unless that was done. Returns false if they are missing.
-     * Blocks. For FTQueue's own libraries, not for applications.
+     * Resolves the qualified name of the tables on a connection of its own, unless that was done. Returns false if they are missing,
+     * or if the database is a standby. Blocks. For FTQueue's own libraries, not for applications.
      */
     public boolean findTables() throws SQLException {
-        return table.statements().find().isPresent();
+        try {
+            return table.statements().find().isPresent();
+        } catch (Statements.OnStandby replica) {
+            return false;
+        }
     }
 
     /**
@@ -289,11 +293,7 @@ public final class OutboxRelay implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
-        String url = Statements.urlOf(transaction);
-        return table.statements()
-                .found()
-                .filter(found -> found.url().equals(url))
-                .map(Statements.Found::name);
+        return isOf(transaction) ? table.statements().found().map(Statements.Found::name) : Optional.empty();
     }
 
     private void run() {

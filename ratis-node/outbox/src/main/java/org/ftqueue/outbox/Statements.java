@@ -41,6 +41,18 @@ final class Statements {
     /** The tables, and the JDBC URL of the connection that has found them. */
     record Found(OutboxName name, String url) {}
 
+    /** A statement has reached a standby of the database. */
+    static final class OnStandby extends SQLException {
+        private static final long serialVersionUID = 1;
+
+        private OnStandby(@Nullable SQLException cause) {
+            super(
+                    Dialect.STANDBY
+                            + ", whose rows may have been pushed already; give the relay connections to the primary",
+                    cause);
+        }
+    }
+
     /** Reads the current row of a result. */
     @FunctionalInterface
     interface Reader<T> {
@@ -73,16 +85,32 @@ final class Statements {
         return Optional.ofNullable(found);
     }
 
-    /** Looks for the tables, unless they were found before. The first name stays, whatever search path a later connection has. */
+    /**
+     * Looks for the tables, unless they were found before. The first name stays, whatever search path a later connection has.
+     *
+     * @throws OnStandby without an error in the log of the server
+     */
     Optional<Found> find() throws SQLException {
         if (found == null) {
             autoCommitted(database, connection -> {
+                        requirePrimary(connection);
                         String url = urlOf(connection);
                         return OutboxName.find(connection).map(name -> new Found(name, url));
                     })
                     .ifPresent(this::keepFirst);
         }
         return found();
+    }
+
+    private static void requirePrimary(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            statement.execute(
+                    "/*NO LOAD BALANCE*/SELECT " + Dialect.of(connection).isStandby());
+            if (rows(statement, row -> row.getBoolean(1)).contains(true)) {
+                throw new OnStandby(null);
+            }
+        }
     }
 
     private synchronized void keepFirst(Found tables) {
@@ -266,10 +294,7 @@ final class Statements {
 
     private static SQLException explained(Dialect dialect, SQLException failure) {
         if (dialect.isFromStandby(failure)) {
-            return new SQLException(
-                    Dialect.STANDBY
-                            + ", whose rows may have been pushed already; give the relay connections to the primary",
-                    failure);
+            return new OnStandby(failure);
         }
         if (dialect == Dialect.SQLITE && String.valueOf(failure.getMessage()).contains("no such table")) {
             return new SQLSyntaxErrorException(NO_TABLES, "42S02", failure);

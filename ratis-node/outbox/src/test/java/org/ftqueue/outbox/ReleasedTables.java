@@ -120,7 +120,8 @@ final class ReleasedTables {
                 assertThat(ftq.texts("members")).containsExactlyInAnyOrder("held", "member");
                 assertThat(ftq.batch("import").state().word()).isEqualTo("closed");
                 assertThat(ftq.batch("import").pending()).isOne();
-                assertThat(ftq.batch("import").always()).isTrue();
+                // Before 0.10.0, every batch was of this kind.
+                assertThat(ftq.batch("import").always()).isEqualTo(release.matches("0\\.[4-9]\\.0"));
                 assertThat(ftq.batch("late").pending()).isOne();
                 assertThat(inserts(connection, "ftq_outbox", "token")).isEmpty();
                 assertOnceWorks(database, ftq);
