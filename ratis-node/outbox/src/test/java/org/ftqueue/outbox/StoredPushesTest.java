@@ -85,8 +85,9 @@ class StoredPushesTest {
         }
         stored.sweep(problems::add);
         assertThat(ftq.texts("next"))
-                .isEqualTo(
-                        IntStream.rangeClosed(1, 600).mapToObj(Integer::toString).toList());
+                .isEqualTo(IntStream.rangeClosed(1, 600)
+                        .mapToObj(Integer::toString)
+                        .toList());
     }
 
     @Test
