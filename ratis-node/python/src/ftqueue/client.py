@@ -35,10 +35,9 @@ from ._connection._settings import Settings, resolve
 from ._connection._unread import WatchedFuture
 from ._wire import _group_steps, _listings, _tracing
 from ._worker._handlers import HandlerTasks, HandlerThreads, stop_signals
-from ._worker._once.sweeper import Sweeper
-from ._worker._presence import warn_once
+from ._worker._once.relays import Relays
 from ._worker._processes import HandlerProcesses
-from ._worker._run import inside_once
+from ._worker._run import open_once
 from .batches import AsyncBatches, Batches
 from .commands import Command, Duration, Queue, Queues
 from .errors import UnavailableError
@@ -135,14 +134,15 @@ def _seconds(wait: Duration) -> float:
 @contextmanager
 def _working(
     engine: Engine, options: WorkOptions, handlers: Handlers, ended: Callback, pass_on: bool = False
-) -> Iterator[tuple[Callable[[], None], Sweeper]]:
-    """Starts a worker, which signals stop until the block ends. Yields how to stop it at once, and its sweeper."""
+) -> Iterator[tuple[Callable[[], None], Relays]]:
+    """Starts a worker, which signals stop until the block ends. Yields how to stop it at once, and its relays."""
     worker = Worker(engine, options, handlers)
     stops = iter([worker.stop])
-    with nullcontext() if options.stop else stop_signals(lambda: engine.post(next(stops, worker.stop_now)), pass_on):
+    signals = nullcontext() if options.stop else stop_signals(lambda: engine.post(next(stops, worker.stop_now)), pass_on)
+    with signals, Relays(options.application.databases, options.cluster) as relays:
+        options.relays = relays
         engine.spawn(worker.run, worker.stop_now, ended)
-        with Sweeper(options.application.databases, options.cluster, options.application.each_minute) as sweeper:
-            yield partial(engine.post, worker.stop_now), sweeper
+        yield partial(engine.post, worker.stop_now), relays
 
 
 def _deferred(build: Callable[P, Command[T]], traced: bool = False) -> Callable[Concatenate[_Steps, P], Result[T]]:
@@ -156,13 +156,12 @@ def _deferred(build: Callable[P, Command[T]], traced: bool = False) -> Callable[
     return method
 
 
-def _warning_inside_once(build: Callable[P, Command[T]]) -> Callable[P, Command[T]]:
+def _refused_inside_once(build: Callable[P, Command[T]]) -> Callable[P, Command[T]]:
     @wraps(build)
     def push(*args: P.args, **kwargs: P.kwargs) -> Command[T]:
-        if inside_once.get():
-            warn_once(
-                "a push through the client inside once is not part of its commit, so it stays after a rollback and a retry"
-                " repeats it; call item.push"
+        if (pushes := open_once.get()) and pushes.is_open:
+            raise RuntimeError(
+                "a push through the client cannot be part of the transaction of once; call item.push, or push after once"
             )
         return build(*args, **kwargs)
 
@@ -183,13 +182,13 @@ def _blocking_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Clie
         options.cluster = client
         ended, callback = client._future()
         handlers = HandlerProcesses(options, engine) if options.in_processes else HandlerThreads(options, engine)
-        with handlers, _working(engine, options, handlers, callback) as (stop_now, sweeper):
+        with handlers, _working(engine, options, handlers, callback) as (stop_now, relays):
             try:
                 ended.result()
             finally:
                 stop_now()
                 ended.exception()
-            sweeper.finish()
+                relays.finish()
 
     return work
 
@@ -205,13 +204,13 @@ def _awaitable_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Asy
         processes = HandlerProcesses(options, engine) if options.in_processes else None
         handlers = processes or HandlerTasks(options, engine, client._mailbox())
         # The worker may be one task of a program that ends at these signals.
-        with processes or nullcontext(), _working(engine, options, handlers, callback, pass_on=True) as (stop_now, sweeper):
+        with processes or nullcontext(), _working(engine, options, handlers, callback, pass_on=True) as (stop_now, relays):
             try:
                 await asyncio.shield(ended)
             finally:
                 stop_now()
                 await asyncio.wait([ended])
-            await sweeper.finish_in_task()
+                await relays.finish_in_task()
 
     return work
 
@@ -228,12 +227,12 @@ class Client(_BaseClient):
     queue_id = qId = _blocking(commands.queue_id)
     size = qSize = _blocking(commands.size)
     qPush, qPop, qTop = _blocking(commands.qPush), _blocking(commands.qPop), _blocking(commands.qTop)
-    push = _blocking_push(_warning_inside_once(commands.push))
+    push = _blocking_push(_refused_inside_once(commands.push))
     top = _blocking(commands.top)
     purge = _blocking(commands.purge)
     move = _blocking(commands.move)
     set_pace = _blocking(commands.set_pace)
-    push_remembered = _blocking(_warning_inside_once(commands.push_remembered))
+    push_remembered = _blocking(_refused_inside_once(commands.push_remembered))
     ack = _blocking(commands.ack)
     release = _blocking(commands.release)
     extend = _blocking(commands.extend)
@@ -367,12 +366,12 @@ class AsyncClient(_BaseClient):
     queue_id = qId = _awaitable(commands.queue_id)
     size = qSize = _awaitable(commands.size)
     qPush, qPop, qTop = _awaitable(commands.qPush), _awaitable(commands.qPop), _awaitable(commands.qTop)
-    push = _awaitable_push(_warning_inside_once(commands.push))
+    push = _awaitable_push(_refused_inside_once(commands.push))
     top = _awaitable(commands.top)
     purge = _awaitable(commands.purge)
     move = _awaitable(commands.move)
     set_pace = _awaitable(commands.set_pace)
-    push_remembered = _awaitable(_warning_inside_once(commands.push_remembered))
+    push_remembered = _awaitable(_refused_inside_once(commands.push_remembered))
     ack = _awaitable(commands.ack)
     release = _awaitable(commands.release)
     extend = _awaitable(commands.extend)

@@ -84,6 +84,8 @@ class Worker:
         self._plenty = False
         #: Whether the last take has left its queue empty, and whether any take has got items.
         self._emptied = self._ever_took = False
+        #: Whether the relays have emptied their outboxes since the last job was taken.
+        self._has_moved_rows = False
         self._take_session = TakeSession(engine)
         self._level = LevelWait(engine)
         self._left = options.count
@@ -355,6 +357,7 @@ class Worker:
         items = await wait.retry(attempt, math.inf if alone else 0, emptied=waits and self._emptied)
         self._left -= len(items)
         self._ever_took |= bool(items)
+        self._has_moved_rows &= not items
         self._emptied = len(items) < count or bool(holding and holding.followed_a_push)
         self._plenty = not self._emptied and not options.fair
         if items and options.fair:
@@ -372,6 +375,10 @@ class Worker:
         if decisive and not items and not wait.throttled:
             if wait.stall and options.until_empty:
                 raise wait.stall
+            if options.until_empty and options.relays and not self._has_moved_rows and await options.relays.move_rows():
+                # One more take finds the jobs that have waited in an outbox.
+                self._has_moved_rows = True
+                return
             self._found_nothing()
             if options.until_empty and not self._failure:
                 await _left_jobs.report(self._engine, queues, wait.pause)

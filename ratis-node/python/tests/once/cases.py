@@ -9,12 +9,12 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from unittest import mock
-from urllib.parse import urlsplit
+from urllib.parse import quote_plus, urlsplit
 
 import ftqueue
 from ftqueue import testing
-from ftqueue._worker._once import call, drivers, owed, sweep, sweeper
-from ftqueue._worker._work_options import Application
+from ftqueue._outbox import relay
+from ftqueue._worker._once import call, drivers, known, stored
 from tests import LIMIT, REPOSITORY, eventually
 
 SCENARIOS = REPOSITORY / "ratis-node/outbox/src/test/resources/org/ftqueue/outbox/once-scenarios.txt"
@@ -33,13 +33,14 @@ def blocking(work):
 
 
 class Cases:
-    """A subclass gives `vendor`, `sql` for statements beside the jobs, `create_table`, and `link` for a job's connection.
+    """A subclass gives `vendor`, `sql` for statements beside the jobs, `create_table`, `link` for a job's connection, and
+    `open` for that of a relay.
 
     A link has `finish(coroutine)`, `source()`, and the coroutines `once(item, name, function, key)`, `execute(sql)` and
     `call(method)`.
     """
 
-    #: Whether the small tier runs all scenarios, or only the first five.
+    #: Whether the small tier runs all scenarios, or only the first six.
     thorough = False
     #: Whether `once` can make the connection refuse `commit` and `rollback`.
     guarded = True
@@ -47,15 +48,24 @@ class Cases:
     @classmethod
     def setUpClass(cls):
         cls.client = cls.enterClassContext(ftqueue.connect())
+        cls.client.create("follow-ups")
 
     def setUp(self):
         self.sql("CREATE TABLE IF NOT EXISTS account (balance INTEGER)")
+        self.enterContext(mock.patch.dict(known._sources, clear=True))
+        self.enterContext(mock.patch.object(relay, "DRAIN_SECONDS", LIMIT))
+        ftqueue.add_once_database(self.open)
         self.own = self.link()
         self.reset()
 
     def reset(self):
         self.create_table()
-        for statement in ("DELETE FROM ftq_once", "DELETE FROM account", "INSERT INTO account VALUES (0)"):
+        for statement in (
+            "DELETE FROM ftq_once",
+            "DELETE FROM ftq_outbox",
+            "DELETE FROM account",
+            "INSERT INTO account VALUES (0)",
+        ):
             self.sql(statement)
         self.queue = "once jobs é"
         self.client.configure(self.client.create(self.queue), keep_done=600)
@@ -66,33 +76,11 @@ class Cases:
     def balance(self):
         return self.sql("SELECT balance FROM account")[0][0]
 
-    def let_a_deleted_job_owe_a_push(self):
-        self.step_queue("gone")
-        self.step_run("a job(book=5 push=x) crash")
-        self.step_delete("a")
-        self.step_queue("back")
-        self.sql(f"UPDATE ftq_once SET check_at_ms = {owed.UNCONFIRMED} WHERE check_at_ms > {owed.UNCONFIRMED}")
-
-    def idle_until_it_is_sent(self, **options):
-        stop = threading.Event()
-        unconfirmed = f"SELECT 1 FROM ftq_once WHERE check_at_ms >= {owed.UNCONFIRMED}"
-        with mock.patch.object(sweeper, "_PAUSE_SECONDS", 0.05), ThreadPoolExecutor() as pool:
-            worker = pool.submit(self.client.work, self.queue, lambda item: None, stop=stop, **options)
-            try:
-                eventually(lambda: worker.done() or not self.sql(unconfirmed))
-            finally:
-                stop.set()
-        worker.result()
-        for thread in threading.enumerate():
-            if thread.name == "ftqueue-sweep":
-                thread.join(LIMIT)
-        self.step_expect("next=x owed=0")
-
     def test_scenarios(self):
         self.sql("DROP TABLE ftq_once")
         every = scenarios()
         self.assertGreater(len(every), 20)
-        for title, *steps in every if self.thorough or os.environ.get("EVERY_SCENARIO") == "1" else every[:5]:
+        for title, *steps in every if self.thorough or os.environ.get("EVERY_SCENARIO") == "1" else every[:6]:
             with self.subTest(title):
                 self.reset()
                 for step in steps:
@@ -107,8 +95,8 @@ class Cases:
             self.jobs[job] = self.client.push(self.queue, job, ids=True).ids[0]
         self.error = ""
         # A scenario says when the sweep runs.
-        unswept = Application(databases=list)
-        self.client.work(self.queue, lambda item: self.own.finish(self.handle(item, calls)), count=1, _application=unswept)
+        with mock.patch.object(stored, "sweep_source"):
+            self.client.work(self.queue, lambda item: self.own.finish(self.handle(item, calls)), count=1)
         self.last = self.client.status(self.queue, self.jobs[job])
 
     async def handle(self, item, calls):
@@ -132,6 +120,12 @@ class Cases:
                     await self.own.execute(BOOK.format(cents))
                 case ["push" | "member" as kind, body]:
                     item.push("next", body, batch=item.batch if kind == "member" else None)
+                case ["batch", body]:
+                    item.open_batch(batch := uuid.uuid4().hex, "follow-ups", "")
+                    item.push("next", body, batch=batch)
+                    item.close_batch(batch)
+                case ["mark" | "undo" as verb]:
+                    await self.own.execute("SAVEPOINT s" if verb == "mark" else "ROLLBACK TO SAVEPOINT s")
                 case ["result", text]:
                     item.result(text)
                 case ["value", text]:
@@ -160,7 +154,6 @@ class Cases:
         return value
 
     def step_member(self, job):
-        self.client.create("follow-ups")
         self.client.batches.open(batch := uuid.uuid4().hex, "follow-ups", "", always=True)
         self.jobs[job] = self.client.push(self.queue, job, batch=batch, ids=True).ids[0]
         self.client.batches.close(batch)
@@ -175,17 +168,18 @@ class Cases:
         self.assertEqual(self.client.move(*queues if direction == "away" else reversed(queues)), 1)
 
     def step_age(self, days):
-        self.sql(f"UPDATE ftq_once SET check_at_ms = check_at_ms - {int(days) * 86_400_000}")
-        # A call of once may have swept and postponed them.
-        self.sql(f"UPDATE ftq_once SET check_at_ms = {owed.UNCONFIRMED} WHERE check_at_ms > {owed.UNCONFIRMED}")
+        self.sql(
+            f"UPDATE ftq_once SET check_at_ms = check_at_ms - {int(days) * 86_400_000} WHERE check_at_ms < {stored.UNCONFIRMED}"
+        )
         self.clean()
 
     def clean(self):
         async def one_round():
             async with drivers.opened(self.own.source()) as database:
-                await sweep.Sweep().run(database, self.client, 0)
-                await call.cleanup.run(database, self.client)
+                await stored.sweep(database, self.client, set_id, lambda: True)
+                await call.cleanup.run(database, self.client, set_id)
 
+        set_id = stored.read_set_id(self.client)
         self.own.finish(one_round())
 
     def step_load(self, release):
@@ -200,11 +194,29 @@ class Cases:
     def step_restart(self, job):
         self.client.retry(self.queue, self.jobs[job], from_start=True)
 
+    def key_of(self, job):
+        return self.client.status(self.queue, self.jobs[job]).idempotency_key
+
     def step_owe(self, words):
-        serial = f"00{os.urandom(7).hex()}"
-        name, outcome = f"ftq.pushes 0000000000000001 00000001 {serial} 0000000000000001", self.binary(words.split()[1] + serial)
-        values = f"job_key, '{name}', jobs, {outcome}, 0, 4611686018427387904"
-        self.sql(f"INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) SELECT {values} FROM ftq_once")
+        """All tests have one cluster, so the serial is new."""
+        (job, whose, digits), serial = words.split(), f"00{os.urandom(7).hex()}"
+        name = f"ftq.pushes {1:016x} {1:08x} {serial} {stored.read_set_id(self.client) if whose == 'own' else 1:016x}"
+        values = f"'{self.key_of(job)}', '{name}', {self.line_of(job)}, {self.binary(digits + serial)}, 604800000"
+        self.sql(
+            f"INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) VALUES ({values}, {stored.UNCONFIRMED})"
+        )
+
+    def step_claim(self, words):
+        job, key = words.split()
+        self.sql(f"UPDATE ftq_once SET jobs = {self.line_of(job)} WHERE job_key = '{key}'")
+
+    def line_of(self, job):
+        return f"'{self.key_of(job)} {quote_plus(self.queue)}'"
+
+    def let_a_deleted_job_owe_a_push(self):
+        self.step_run("a job(book=5) crash")
+        self.step_owe("a own 01000000046e756c6c000000010000000e0302046e65787400010000000178")
+        self.step_delete("a")
 
     def binary(self, digits):
         return f"decode('{digits}', 'hex')" if self.vendor == "postgresql" else f"X'{digits}'"
@@ -215,8 +227,10 @@ class Cases:
     def step_store(self, words):
         job, name, digits = words.split()
         value = self.binary(digits)
-        key = self.client.status(self.queue, self.jobs[job]).idempotency_key
-        self.sql(f"UPDATE ftq_once SET outcome = {value} WHERE job_key = '{key}' AND name = '{name}'")
+        self.sql(f"UPDATE ftq_once SET outcome = {value} WHERE job_key = '{self.key_of(job)}' AND name = '{name}'")
+
+    def flush(self):
+        relay.Relay(self.open, self.client, "the test's database").flush()
 
     def step_expect(self, facts):
         found = {
@@ -225,8 +239,9 @@ class Cases:
             "retried": lambda: "no" if isinstance(self.raised, ftqueue.PermanentFailureError) else "yes",
             "all": lambda: self.sql("SELECT count(*) FROM ftq_once")[0][0],
             "rows": lambda: self.sql("SELECT count(*) FROM ftq_once WHERE substr(name, 1, 4) <> 'ftq.'")[0][0],
-            "owed": lambda: self.sql(f"SELECT count(*) FROM ftq_once WHERE check_at_ms >= {owed.UNCONFIRMED}")[0][0],
-            "next": lambda: ",".join(item.text for item in self.client.items("next")),
+            "owed": lambda: self.sql(f"SELECT count(*) FROM ftq_once WHERE check_at_ms >= {stored.UNCONFIRMED}")[0][0],
+            "next": lambda: self.flush() or ",".join(item.text for item in self.client.items("next")),
+            "outbox": lambda: self.flush() or self.sql("SELECT count(*) FROM ftq_outbox")[0][0],
             "outcome": lambda: self.sql("SELECT outcome FROM ftq_once")[0][0].hex(),
             "result": lambda: (self.last.result or b"").decode(),
             "value": lambda: json.dumps(self.value, ensure_ascii=False, separators=(",", ":")),
@@ -289,7 +304,8 @@ class PostgresCases(Cases):
         self.wait_for_standby("absent")
         for _ in range(2):
             self.cancelling_waits(self.step_run, "a job(book=5 push=x)")
-            self.step_expect("dead error=standby balance=5 next=")
+            self.step_expect("dead error=standby balance=5")
+            self.assertEqual(self.client.size("next"), 0)
         self.wait_for_standby("")
         self.step_run("a job(book=7)")
         self.step_expect("done balance=5 next=x")

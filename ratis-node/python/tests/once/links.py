@@ -9,7 +9,7 @@ import psycopg
 
 import ftqueue
 from ftqueue import testing
-from ftqueue._worker._once import drivers
+from ftqueue._worker._once import drivers, known
 from ftqueue._worker._once.database import resolved
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
 
@@ -35,7 +35,7 @@ class Link:
 
     async def once(self, item, name, function, key):
         effect = function if self.is_async else lambda: blocking(function())
-        return await resolved(item.once(self.connection, name, effect, key, push_once=str(key).endswith("!")))
+        return await resolved(item.once(self.connection, name, effect, key))
 
     async def execute(self, sql):
         executor = self.connection if hasattr(self.connection, "execute") else self.connection.cursor()
@@ -69,18 +69,16 @@ class OwnConnection(Cases):
         self.own.finish(self.own.execute(BOOK.format(4)))
         self.step_expect("balance=4")
 
-    def check_savepoints_in_sql(self, begin="SAVEPOINT Line"):
-        async def write():
-            for cents in (1, 2, 4):
-                await self.own.execute(begin)
-                await self.act(ftqueue.current_item(), f"book={cents} push={cents}")
-                await self.own.execute("rollback to savepoint line" if cents == 2 else "RELEASE SAVEPOINT line")
-
-        self.check_that_the_second_line_is_undone(write)
-
     def check_that_the_second_line_is_undone(self, write):
-        pushed = testing.call(lambda item: self.own.finish(self.own.once(item, "a", write, None)), "")
-        self.assertEqual(([each.body for each in pushed], self.balance()), ([b"1", b"4"], 5))
+        """Runs it in a worker, and in the test kit."""
+
+        def handle(item):
+            self.own.finish(self.own.once(item, "a", write, None))
+
+        self.client.push(self.queue, "")
+        self.client.work(self.queue, handle, count=1)
+        self.step_expect("next=1,4 balance=5")
+        self.assertEqual([each.body for each in testing.call(handle, "")], [b"1", b"4"])
 
     def check_nested_transactions(self):
         async def write():
@@ -94,6 +92,8 @@ class OwnConnection(Cases):
         self.check_that_the_second_line_is_undone(write)
 
     def test_an_open_transaction_is_refused_and_not_committed(self):
+        # On SQLite, a relay would wait for that transaction.
+        known._sources.clear()
         self.own.finish(self.own.execute(self.begin))
         self.own.finish(self.own.execute(BOOK.format(1)))
         self.step_run("a job(book=5)")
@@ -106,17 +106,37 @@ class OnPostgres(OwnConnection, PostgresCases):
         self.beside = self.enterContext(psycopg.connect(POSTGRES, autocommit=True, prepare_threshold=None))
         super().setUp()
 
-    def test_a_savepoint_in_sql_takes_its_pushes_back(self):
-        self.check_savepoints_in_sql()
+    def open(self):
+        return psycopg.connect(POSTGRES)
 
-    def test_a_release_that_fails_leaves_its_savepoint(self):
+    def test_a_checkpoint_raises_only_if_the_open_transaction_has_written(self):
+        async def handle(item):
+            connection = self.own.connection
+            await self.own.execute(self.begin)
+            await self.own.execute(item.text)
+            try:
+                await resolved(item.checkpoint("a", str(connection)))
+            finally:
+                await self.own.call("rollback")
+
+        def run(sql):
+            if self.own.is_async:
+                return self.own.finish(testing.call_async(handle, sql))
+            return testing.call(lambda item: blocking(handle(item)), sql)
+
+        self.assertIn("a", run("SELECT * FROM account").checkpoints)
+        self.assertRaisesRegex(RuntimeError, "uncommitted writes", run, BOOK.format(1))
+
+    def test_a_savepoint_drops_the_pushes_around_a_failed_statement(self):
         async def write():
             for cents in (1, 2):
                 await self.own.execute("SAVEPOINT line")
                 await self.act(ftqueue.current_item(), f"book={cents} push={cents}")
-            for failing in ("SELECT 1 / 0; RELEASE SAVEPOINT line", "RELEASE SAVEPOINT line"):
+            for failing in ("SELECT 1 / 0", "RELEASE SAVEPOINT line"):
                 with suppress(Exception):
                     await self.own.execute(failing)
+            with suppress(Exception):
+                ftqueue.current_item().push("next", "in a failed transaction")
             await self.own.execute("ROLLBACK TO line")
             await self.act(ftqueue.current_item(), "book=4 push=4")
 
@@ -132,8 +152,8 @@ class OnMySql(OwnConnection):
         self.beside = self.enterContext(self.driver.connect(**MYSQL, autocommit=True))
         super().setUp()
 
-    def test_a_savepoint_in_sql_takes_its_pushes_back(self):
-        self.check_savepoints_in_sql()
+    def open(self):
+        return self.driver.connect(**MYSQL)
 
 
 class OnSqlite(OwnConnection):
@@ -144,3 +164,6 @@ class OnSqlite(OwnConnection):
         self.beside = self.enterContext(closing(sqlite3.connect(self.file, isolation_level=None)))
         self.sql("PRAGMA journal_mode = WAL")
         super().setUp()
+
+    def open(self):
+        return sqlite3.connect(self.file)

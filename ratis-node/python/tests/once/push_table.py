@@ -1,5 +1,6 @@
 """No push vanishes: each place from which a framework lets a program push, in each kind of run. Each cell counts its jobs."""
 
+import os
 from collections import Counter
 from itertools import product
 from typing import NamedTuple
@@ -7,6 +8,7 @@ from typing import NamedTuple
 from ftqueue import WorkerFaultError, testing
 
 SUCCEEDS, ROLLS_BACK, FAILS_LATER = "succeeds", "rolls back", "fails after the commit"
+KILLED = "is killed after the commit"
 
 
 class Cell(NamedTuple):
@@ -19,8 +21,9 @@ class Cell(NamedTuple):
     first_run: str
 
     def jobs(self):
-        """Without once, the retry commits a second transaction."""
-        return 2 if self.call != "item" and not self.once and self.first_run == FAILS_LATER else 1
+        """Without once, the retry commits a second transaction. The job remembers only a task that is enqueued outside one."""
+        is_in_transaction = self.call != "item" and self.place not in ("hook", "before a failing hook")
+        return 2 if is_in_transaction and not self.once and self.first_run == FAILS_LATER else 1
 
 
 def cells(places, calls, autocommit):
@@ -30,7 +33,7 @@ def cells(places, calls, autocommit):
 class PushTable:
     """For a subclass of `Cases`. The body of each pushed job names its cell."""
 
-    def run_cells(self, table, transact):
+    def run_cells(self, table, transact, **options):
         """Runs a job for each cell. `transact(item, cell, end)` runs its transaction, and calls `end` last inside it."""
 
         def handler(item):
@@ -42,10 +45,12 @@ class PushTable:
 
             transact(item, cell, lambda: fail_if(ROLLS_BACK))
             fail_if(FAILS_LATER)
+            if cell.first_run == KILLED and item.deliveries == 1:
+                os._exit(1)
 
         ids = self.client.push(self.queue, *map(str, range(len(table))), ids=True).ids
         runs = sum(1 if cell.first_run == SUCCEEDS else 2 for cell in table)
-        self.client.work(self.queue, handler, count=runs, backoff=(0.001, 0.001))
+        self.client.work(self.queue, handler, count=runs, backoff=(0.001, 0.001), **options)
         ends = [self.client.status(self.queue, each) for each in ids]
         self.assertEqual([(table[int(each.body)], each.failure) for each in ends if each.state != "done"], [])
 

@@ -102,14 +102,6 @@ class SessionCases:
         failed = list(self.client.items(self.queue, state="delayed"))
         self.assertEqual([(each.deliveries, "perhaps from a read" in each.failure.reason) for each in failed], [(1, True)] * 4)
 
-    def test_a_run_that_calls_no_once_sends_what_its_job_owes(self):
-        self.step_queue("gone")
-        self.step_run("a job(book=5 push=x) crash")
-        self.step_queue("back")
-        self.client.retry(self.queue, self.jobs["a"])
-        self.client.work(self.queue, lambda item: None, count=1, processes=1)
-        self.step_expect("next=x")
-
     def test_a_rollback_to_a_savepoint_drops_its_pushes(self):
         def write(target):
             for line in (1, 0, 2):

@@ -1,13 +1,12 @@
-"""The table of pushes for the events of SQLAlchemy, and the ends of a run at which such a push cannot be sent."""
+"""The table of pushes for the events of SQLAlchemy, and what becomes of the push of a hook."""
 
 import asyncio
 from functools import partial
 
-from sqlalchemy import NullPool, create_engine, event, orm, text
+from sqlalchemy import NullPool, event, orm, text
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
-import ftqueue
-from tests.once.push_table import PushTable, cells
+from tests.once.push_table import KILLED, Cell, PushTable, cells
 from tests.once.sessions import Line
 
 PLACES = ("transaction", "after_flush", "before_commit", "commit", "after_commit", "service in after_commit")
@@ -43,9 +42,7 @@ class SqlAlchemyPushes(PushTable):
     """For a subclass of `Cases` with the `url` of a SQLite file."""
 
     def test_each_cell_of_a_session_has_its_jobs(self):
-        engines = {False: create_engine(self.url), True: create_engine(self.url, isolation_level="AUTOCOMMIT")}
-        for engine in engines.values():
-            self.addCleanup(engine.dispose)
+        engines = {False: self.engine(), True: self.engine(isolation_level="AUTOCOMMIT")}
 
         def transact(item, cell, end):
             with orm.Session(engines[cell.autocommit]) as session:
@@ -60,6 +57,9 @@ class SqlAlchemyPushes(PushTable):
         table = cells(PLACES + EARLIER, ["item"], False) + [each for each in cells(PLACES, ["item"], True) if not each.once]
         self.run_cells(table, transact)
         self.assert_counts(table)
+        self.client.purge("next")
+        self.run_cells(table := [Cell(place, "item", False, True, KILLED) for place in PLACES + EARLIER], transact, processes=1)
+        self.assert_counts(table)
         self.assert_refused("AUTOCOMMIT", lambda item: item.once(orm.Session(engines[True]), "order", self.fail))
 
     def test_each_cell_of_an_async_session_has_its_jobs(self):
@@ -70,7 +70,7 @@ class SqlAlchemyPushes(PushTable):
                 listen_earlier(session.sync_session, item, cell.place)
                 await item.once(session, "order", lambda: session.run_sync(order, item, cell.place, end))
 
-        table = [each for each in cells(("before_commit", "after_commit", EARLIER[1]), ["item"], False) if each.once]
+        table = [each for each in cells(PLACES[:-1] + EARLIER, ["item"], False) if each.once]
         self.run_cells(table, lambda *arguments: asyncio.run(transact(*arguments)))
         self.assert_counts(table)
 
@@ -83,46 +83,35 @@ class SqlAlchemyPushes(PushTable):
         self.run_cells(table := [each for each in cells(["earlier commit"], ["item"], False) if each.once], transact)
         self.assert_counts(table)
 
-    def test_an_earlier_listener_makes_up_for_a_run_that_has_sent_nothing(self):
+    def test_a_listener_that_fires_for_each_call_pushes_once_for_each_effect(self):
         def handler(item):
-            with orm.Session(self.engine()) as session:
-                listen_earlier(session, item, EARLIER[1])
-                item.once(session, "order", lambda: None)
-            if item.lease.delivery == 1:
-                self.client.release(item)
-            if item.lease.delivery < 3:
-                raise OSError("on purpose")
+            for name, key in (("a", None), ("b", None), ("c", "shared"), ("c", "shared")):
+                with orm.Session(self.engine()) as session:
+                    event.listen(session, "after_commit", lambda _: item.push("next", "equal", delay=item.deliveries / 1000))
+                    item.once(session, name, lambda: None, key)
+                if name == "a" and item.deliveries == 1:
+                    raise OSError("on purpose")
 
-        self.client.push(self.queue, "0")
-        with self.assertLogs("ftqueue"):
-            self.client.work(self.queue, handler, until_empty=True, backoff=(0.001, 0.001))
-        self.step_expect("next=0")
+        self.client.push(self.queue, "", "")
+        self.client.work(self.queue, handler, count=4, backoff=(0.001, 0.001))
+        self.assertEqual(len(list(self.client.items("next"))), 5)
 
-    def run_with_a_hook(self, inside=lambda session: None, afterwards=lambda item: None, **options):
+    def run_with_a_hook(self, inside=lambda session: None, afterwards=lambda: None):
         def handler(item):
             with orm.Session(self.engine()) as session:
                 item.once(session, "order", lambda: order(session, item, "after_commit", partial(inside, session)))
-            afterwards(item)
-            raise ftqueue.PermanentFailureError("on purpose")
+            afterwards()
 
         self.client.push(self.queue, "0")
-        self.client.work(self.queue, handler, count=1, **options)
+        self.client.work(self.queue, handler, count=1, backoff=(600, 600))
 
-    def test_the_push_of_a_hook_follows_those_of_the_function_also_from_a_process(self):
-        with self.assertLogs("ftqueue") as logged:
-            self.run_with_a_hook(lambda session: ftqueue.current_item().push("next", "inside"), processes=1)
-        self.assertNotIn("may be lost", str(logged.output))
-        self.step_expect("next=inside,0")
+    def test_the_push_of_a_hook_is_sent_although_a_later_hook_fails(self):
+        self.run_with_a_hook(lambda session: event.listen(session, "after_commit", lambda _: 1 / 0, once=True))
+        self.step_expect("next=0")
 
-    def test_the_push_of_a_hook_that_cannot_be_sent_is_an_error(self):
-        def fail_at_the_commit(session):
-            event.listen(session, "after_commit", lambda _: 1 / 0, once=True)
-
-        for how in (
-            {"inside": fail_at_the_commit},
-            {"afterwards": lambda item: self.client.release(item, delay=600)},
-            {"afterwards": lambda item: self.client.destroy("next")},
-        ):
-            with self.assertLogs("ftqueue", "ERROR") as logged:
-                self.run_with_a_hook(**how)
-            self.assertEqual(sum("a commit hook" in line for line in logged.output), 1, how)
+    def test_the_push_of_a_hook_that_is_refused_goes_with_the_acknowledgement(self):
+        self.step_queue("gone")
+        with self.assertLogs("ftqueue", "WARNING") as logged:
+            self.run_with_a_hook(afterwards=lambda: self.step_queue("back"))
+        self.assertIn("a push of a hook of once waits", str(logged.output))
+        self.step_expect("next=0")

@@ -5,7 +5,6 @@ import json
 import os
 import subprocess
 import tempfile
-import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
@@ -24,11 +23,9 @@ from django.tasks import task
 import ftqueue
 from ftqueue import testing
 from ftqueue._worker import _presence
-from ftqueue._worker._once.sweeper import Sweeper
-from ftqueue._worker._run import run_of
-from ftqueue._worker._work_options import Application
+from ftqueue._worker._once import known
 from ftqueue.django import _once, current_item, once
-from tests import LIMIT, REPOSITORY
+from tests import REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
 from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
 from tests.once.links import MYSQL, OnMySql
@@ -58,15 +55,13 @@ def notify(text):
 
 
 @task
-def credit(backend):
+def credit():
     def book():
         sql(BOOK.format(5))
-        follower = receipt if backend == "default" else receipt.using(backend=backend, queue_name="default")
-        for alias in ("default", "sqlite") if backend == "default" else ("default",):
-            with suppress(OSError), transaction.atomic(alias):
-                follower.enqueue("rolled back")
-                raise OSError
-        transaction.on_commit(partial(follower.enqueue, "kept"))
+        with suppress(OSError), transaction.atomic():
+            receipt.enqueue("rolled back")
+            raise OSError
+        transaction.on_commit(partial(receipt.enqueue, "kept"))
 
     once("credit", book)
     if ftqueue.current_item().deliveries == 1:
@@ -75,7 +70,7 @@ def credit(backend):
 
 @task
 async def credit_async():
-    await sync_to_async(credit.func)("default")
+    await sync_to_async(credit.func)()
 
 
 @task
@@ -116,11 +111,11 @@ def reads_first(alias):
 
 
 def order(item, cell, end):
-    push = {
-        "item": partial(item.push, "next", item.text),
-        "enqueue": lambda: notify(item.text),
-        "outbox": lambda: receipt.using(backend="postgresql", queue_name="default").enqueue(item.text),
-    }[cell.call]
+    def push():
+        if cell.call == "item":
+            item.push("next", item.text)
+        else:
+            receipt.using(backend=cell.call, queue_name="default").enqueue(item.text)
 
     def failing():
         raise ZeroDivisionError
@@ -166,7 +161,7 @@ class Link:
             connections.close_all()
 
     async def once(self, item, name, function, key):
-        return once(name, lambda: blocking(function()), key, self.alias, push_once=str(key).endswith("!"))
+        return once(name, lambda: blocking(function()), key, self.alias)
 
     async def execute(self, statement):
         sql(statement, self.alias)
@@ -179,12 +174,15 @@ class InDjango(Cases):
     def link(self):
         return Link(self.alias)
 
+    def open(self):
+        return _once._connect(self.alias)
+
     def sql(self, statement):
         return sql(statement, self.alias)
 
     def create_table(self):
         if "ftq_once" not in connections[self.alias].introspection.table_names():
-            for target in ("0001", "0002"):
+            for target in ("0001", "0003"):
                 call_command("migrate", "ftqueue", target, database=self.alias, verbosity=0)
 
     def run_tasks(self, deliveries, *calls, backoff="1ms"):
@@ -210,40 +208,50 @@ class InDjango(Cases):
 class PostgresTest(InDjango, PostgresCases, PushTable, TestCase):
     alias, thorough = "default", True
 
-    def work(self, job, *arguments):
+    def work(self, job):
         call_command("migrate", verbosity=0)
         for queue in ("default", "urgent"):
             self.client.destroy(self.client.create(queue))
-        result = job.enqueue(*arguments)
+        self.client.create("urgent")
+        known._sources.clear()
+        result = job.enqueue()
         call_command("ftqueue_worker", "--queue", "default", "--count", "2", "--backoff", "1ms", verbosity=0)
         result.refresh()
         self.assertEqual((result.status, self.balance()), ("SUCCESSFUL", 5), result.errors)
 
     def test_each_cell_has_its_jobs(self):
         call_command("migrate", verbosity=0)
-        self.client.purge(self.client.create("urgent"))
-        calls = "item", "enqueue", "outbox"
+        self.client.purge(self.client.create("default"))
+        # The other calls are backends: without the outbox, with the default, and with `OUTBOX: True`.
+        calls = "item", "default", "plain", "postgresql"
         table = cells(("transaction", "hook", "service in a hook", "behind a failing hook", "before a failing hook"), calls, True)
         # Without autocommit, Django runs no hook.
         table += [each for each in cells(["transaction"], calls, False) if not each.once]
         self.run_cells(table, transact)
-        # After a hook has raised, once cannot tell whether it has committed. The sweep finds out.
-        Sweeper(_once.databases, self.client).round()
-        tasks = [each.body for each in self.client.items("urgent")]
-        tasks += [body for (body,) in sql("DELETE FROM ftq_outbox RETURNING body")]
-        self.assert_counts(table, [json.loads(each)["args"][0] for each in tasks])
+        self.assert_counts(table, [json.loads(each.body)["args"][0] for each in self.client.items("default")])
         self.assert_refused("transaction of its own", lambda item: transact(item, table[-1]._replace(once=True), self.fail))
 
     def test_a_task_that_the_function_enqueues_arrives_once(self):
-        for job, *arguments in ((credit, "default"), (credit_async,)):
+        for job in (credit, credit_async):
             self.reset()
-            self.work(job, *arguments)
+            self.work(job)
             self.assertEqual([json.loads(item.body)["args"] for item in self.client.items("urgent")], [["kept"]])
-            self.assertIn(b"kept", sql("SELECT outcome FROM ftq_once WHERE name <> 'credit'")[0][0])
 
-    def test_with_the_outbox_that_task_is_a_row(self):
-        self.work(credit, "postgresql")
-        self.assertEqual([json.loads(row[0])["args"] for row in sql("DELETE FROM ftq_outbox RETURNING body")], [["kept"]])
+    def test_a_push_in_another_transaction_goes_unless_that_rolls_back(self):
+        def handler(item):
+            with transaction.atomic():
+                transaction.on_commit(lambda: item.checkpoint("in a hook", 1))
+                item.push("next", "before")
+                with suppress(OSError), transaction.atomic():
+                    item.push("next", "savepoint")
+                    raise OSError
+            with suppress(OSError), transaction.atomic("sqlite"), transaction.atomic():
+                item.push("next", "rolled back")
+                raise OSError
+            with transaction.atomic():
+                item.push("next", "after")
+
+        self.assertEqual([each.body for each in testing.call(handler, "")], [b"before", b"after"])
 
     def test_a_rollback_to_a_savepoint_drops_its_tasks_and_pushes(self):
         def write():
@@ -299,12 +307,6 @@ class PostgresTest(InDjango, PostgresCases, PushTable, TestCase):
         self.assertRegex(logged.output[0], "skips the on_commit hook .*another_queue_system")
         other.enqueue.assert_called_once_with(False)
 
-    def test_an_enqueue_that_a_crash_could_lose_is_logged(self):
-        _presence.warn_once.cache_clear()
-        with self.assertLogs("ftqueue") as logged:
-            testing.call(lambda _: once("a", lambda: transaction.on_commit(lambda: notify("late"))), "")
-        self.assertIn("a task is enqueued after the commit", str(logged.output))
-
     def test_a_write_to_another_alias_is_logged(self):
         sql("CREATE TABLE IF NOT EXISTS account (balance INTEGER)", "sqlite")
         _presence.warn_once.cache_clear()
@@ -319,13 +321,14 @@ class PostgresTest(InDjango, PostgresCases, PushTable, TestCase):
 
     def test_a_worker_sweeps_only_the_named_schemas_of_each_alias(self):
         self.let_a_deleted_job_owe_a_push()
+        self.client.purge(self.client.create("default"))
         self.addCleanup(sql, "DROP SCHEMA shop_1 CASCADE")
         self.addCleanup(_once._source.cache_clear)
         sql("CREATE SCHEMA shop_1; CREATE TABLE shop_1.ftq_once AS TABLE ftq_once; DELETE FROM ftq_once")
         for setting, expected in ((["other_*"], "next="), ({"pooled": ["shop_*"]}, "next=x")):
             _once._source.cache_clear()
             with django.test.override_settings(FTQUEUE_ONCE_SCHEMAS=setting):
-                Sweeper(_once.databases, self.client).round()
+                call_command("ftqueue_worker", "--queue", "default", "--until-empty", verbosity=0)
             self.step_expect(expected)
 
     def test_a_safe_enqueue_gets_no_warning(self):
@@ -333,14 +336,6 @@ class PostgresTest(InDjango, PostgresCases, PushTable, TestCase):
         with self.assertNoLogs("ftqueue", "WARNING"):
             testing.call(lambda _: once("a", lambda: notify("early")), "")
             self.run_twice_with(partial(receipt.enqueue, "x"))
-
-    def test_an_idle_worker_sends_what_a_deleted_job_owes(self):
-        call_command("migrate", verbosity=0)
-        self.client.purge(self.client.create("default"))
-        self.let_a_deleted_job_owe_a_push()
-        with mock.patch.object(ftqueue.Client, "work") as work:
-            call_command("ftqueue_worker", "--queue", "default", verbosity=0)
-        self.idle_until_it_is_sent(_application=work.call_args.kwargs["_application"])
 
     def test_an_atomic_block_around_it_is_refused(self):
         with self.assertRaisesRegex(ftqueue.WorkerFaultError, "transaction of its own"):
@@ -365,40 +360,6 @@ class MySqlTest(InDjango, TestCase):
 
 class SqliteTest(InDjango, TestCase):
     alias = vendor = "sqlite"
-
-    def test_after_a_restart_owed_pushes_go_first_beside_an_alias_that_hangs(self):
-        answers, connected, connect = threading.Event(), [], _once._Alias.connect
-        self.addCleanup(answers.set)
-        self.addCleanup(_once._source.cache_clear)
-
-        def hanging(source, for_sweep):
-            connected.append(source._alias)
-            if source._alias == "mysql" and not answers.wait(LIMIT):
-                connected.append("a run has waited for it")
-            return connect(source, for_sweep)
-
-        def handler(item):
-            _once.adopt(run_of(item))
-            item.push("next", item.text)
-            connections.close_all()
-
-        def work():
-            with mock.patch.object(_once._Alias, "connect", hanging):
-                self.client.work(self.queue, handler, count=1, _application=Application(databases=list))
-
-        self.step_queue("gone")
-        for job in "ab":
-            self.step_run(f"{job} job(push=of-{job}) crash")
-        self.step_queue("back")
-        _once._source.cache_clear()
-        self.client.push(self.queue, "first")
-        work()
-        self.assertEqual(connected, [])
-        for job in "ab":
-            self.client.retry(self.queue, self.jobs[job])
-            work()
-        self.step_expect("next=first,of-a,a,of-b,b")
-        self.assertEqual((connected.count("mysql"), "a run has waited for it" in connected), (1, False))
 
 
 class MysqlclientTest(OnMySql, TestCase):

@@ -1,9 +1,12 @@
 """`item.once` with each driver, and with SQLAlchemy."""
 
 import asyncio
-import os
 import sqlite3
+import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, suppress
+from contextvars import copy_context
 from functools import partial
 from unittest import TestCase, mock
 
@@ -12,15 +15,15 @@ import asyncpg
 import psycopg
 import psycopg2.extras
 import pymysql
-from sqlalchemy import NullPool, create_engine, event, orm, text
+from sqlalchemy import NullPool, create_engine, orm, text
 from sqlalchemy.exc import OperationalError
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
-from ftqueue import WorkerFaultError, create_once_table, current_item, testing
+from ftqueue import WorkerFaultError, add_once_database, create_once_table, current_item, testing
+from ftqueue._outbox import relay
 from ftqueue._worker import _presence
 from ftqueue._worker._once import known
-from tests import LIMIT
-from tests.once.adoption import AdoptionCases
+from tests import LIMIT, eventually
 from tests.once.cases import BOOK, PORTS
 from tests.once.deployments import DeploymentCases
 from tests.once.links import MYSQL, POSTGRES, OnMySql, OnPostgres, OnSqlite
@@ -41,24 +44,14 @@ class PsycopgTest(OnPostgres, TestCase):
     def test_a_nested_transaction_takes_its_pushes_back(self):
         self.check_nested_transactions()
 
-    def test_a_composed_savepoint_takes_its_pushes_back(self):
-        self.own.statement = lambda sql: sql
-        self.check_savepoints_in_sql(psycopg.sql.SQL("SAVEPOINT {}").format(psycopg.sql.Identifier("line")))
+    def test_a_push_that_would_wait_for_its_own_stream_is_refused(self):
+        def streams(own):
+            with closing(own.cursor().stream("SELECT generate_series(1, 3)")) as rows:
+                return [current_item().push("next", str(row)) for row in rows]
 
-    def test_savepoints_can_share_a_name(self):
-        async def write():
-            for before, cents, after in (
-                (["SAVEPOINT s"], 1, ["/* unseen */ SAVEPOINT s", "ROLLBACK TO s"]),
-                (["SAVEPOINT s"], 2, ["SAVEPOINT s", "RELEASE s", "ROLLBACK TO s"]),
-                ([], 4, []),
-            ):
-                for sql in before:
-                    await self.own.execute(sql)
-                await self.act(current_item(), f"book={cents} push={cents}")
-                for sql in after:
-                    await self.own.execute(sql)
-
-        self.check_that_the_second_line_is_undone(write)
+        self.assertRaisesRegex(
+            RuntimeError, "streaming", testing.call, lambda item: item.once(self.own.connection, "a", streams), ""
+        )
 
     def test_the_function_has_the_lock_timeout_of_its_session(self):
         def handle(item):
@@ -149,8 +142,27 @@ class PyMySqlTest(OnMySql, TestCase):
     def connect(self):
         return pymysql.connect(**MYSQL, charset="latin1", cursorclass=pymysql.cursors.DictCursor)
 
+    def test_a_push_that_would_cut_a_stream_short_is_refused(self):
+        def streams(own):
+            with own.cursor(pymysql.cursors.SSCursor) as rows:
+                rows.execute("SELECT 1 UNION SELECT 2")
+                return [current_item().push("next", str(row)) for row in rows]
 
-class SqliteTest(AdoptionCases, OnSqlite, TestCase):
+        self.assertRaisesRegex(
+            RuntimeError, "streaming", testing.call, lambda item: item.once(self.own.connection, "a", streams), ""
+        )
+
+    def test_a_checkpoint_raises_after_a_write(self):
+        def handle(item):
+            with self.own.connection.cursor() as cursor:
+                cursor.execute(item.text)
+                item.checkpoint("a", 1)
+
+        testing.call(handle, "SELECT * FROM account")
+        self.assertRaisesRegex(RuntimeError, "uncommitted writes", testing.call, handle, BOOK.format(1))
+
+
+class SqliteTest(OnSqlite, TestCase):
     thorough, guarded = True, False
 
     def connect(self):
@@ -166,29 +178,91 @@ class SqliteTest(AdoptionCases, OnSqlite, TestCase):
         self.step_run("a job(book=7)")
         self.step_expect("done balance=5")
 
-    def test_pushes_that_fill_several_requests_arrive_in_order_also_from_a_process(self):
+    def test_pushes_that_fill_several_rounds_arrive_in_order_also_from_a_process(self):
         def handle(item):
             connection = sqlite3.connect(self.file, timeout=LIMIT)
-            for page in range(12):
-                rows = range(page * 100, page * 100 + 100)
+            for page in range(3):
+                rows = range(page * 400, page * 400 + 400)
                 item.once(connection, str(page), lambda rows=rows: any(item.push("next", str(n), ttl=900 + n) for n in rows))
-            for n in range(1200, 2100):
-                item.push("next", str(n), ttl=900 + n)
 
         for options in ({}, {"processes": 1}):
             self.reset()
             self.client.push(self.queue, "")
             self.client.work(self.queue, handle, count=1, **options)
-            self.assertEqual([int(each.body) for each in self.client.items("next")], list(range(2100)))
+            self.assertEqual([int(each.body) for each in self.client.items("next")], list(range(1200)))
 
-    def test_the_pushes_of_a_killed_process_go_with_its_failure(self):
+    def test_a_push_without_a_relay_is_a_fault_of_the_worker_and_stops_no_other_job(self):
+        known._sources.clear()
+        for remedy in ("add_once_database", "create_once_table"):
+            self.reset()
+            if remedy == "create_once_table":
+                self.sql("DROP TABLE ftq_outbox")
+            self.step_run("a job(book=1)")
+            self.assertRaisesRegex(WorkerFaultError, remedy, self.run_uncaught, "book=5 push=x")
+            self.step_expect("done balance=1")
+            self.assertEqual([each.deliveries for each in self.client.items(self.queue, state="ready")], [0])
+
+    def run_uncaught(self, actions, **options):
         def handle(item):
-            item.once(sqlite3.connect(self.file, timeout=LIMIT), "a", lambda: item.push("next", "x") or None)
-            os._exit(1)
+            self.own.finish(self.own.once(item, "a", lambda: self.act(item, actions), None))
 
         self.client.push(self.queue, "")
-        self.client.work(self.queue, handle, count=1, processes=1)
+        self.client.work(self.queue, handle, count=1, **options)
+
+    def test_the_tables_may_come_after_the_start(self):
+        def handle(item):
+            eventually(lambda: all(each.failure for each in relay._started))
+            self.create_table()
+            item.once(self.own.connection, "a", lambda: bool(item.push("next", "x")))
+
+        self.sql("DROP TABLE ftq_outbox")
+        self.client.push(self.queue, "")
+        self.client.work(self.queue, handle, count=1)
+        self.assertEqual(self.client.size("next"), 1)
+
+    def test_the_relay_of_another_process_is_enough(self):
+        known._sources.clear()
+        self.flush()
+        self.run_uncaught("push=x")
         self.step_expect("next=x")
+
+    def test_a_commit_wakes_the_relay_also_from_a_process(self):
+        def handle(item):
+            with closing(self.open()) as connection:
+                item.once(connection, "a", lambda: bool(item.push("next", "x")))
+            eventually(lambda: self.client.size("next"))
+
+        def look_only_when_woken(own):
+            own._woken.wait = lambda seconds: threading.Event.wait(own._woken)
+            start(own)
+
+        start = relay.Relay.start
+        for options in ({}, {"processes": 1}):
+            self.reset()
+            job = self.client.push(self.queue, "", ids=True).ids[0]
+            with mock.patch.object(relay.Relay, "start", look_only_when_woken):
+                self.client.work(self.queue, handle, count=1, **options)
+            self.assertEqual(self.client.status(self.queue, job).state, "done")
+
+    def test_a_database_that_hangs_delays_no_job_and_no_end(self):
+        self.addCleanup((answers := threading.Event()).set)
+        hanging = []
+        add_once_database(lambda: hanging.append(answers.wait(LIMIT / 2)) or self.open())
+        self.run_uncaught("push=x")
+        self.assertEqual((self.client.size("next"), hanging), (1, []))
+
+    def test_the_pushes_of_other_threads_commit_too(self):
+        def effect(item):
+            with ThreadPoolExecutor(1) as pool:
+                pool.submit(item.push, "next", "plain").result()
+                pool.submit(copy_context().run, item.push, "next", "with-context").result()
+            return 1 // (item.deliveries - 1)
+
+        self.client.push(self.queue, "")
+        self.client.work(
+            self.queue, lambda item: item.once(self.own.connection, "a", partial(effect, item)), count=2, backoff=(0.001, 0.001)
+        )
+        self.assertCountEqual([each.text for each in self.client.items("next")], ["plain", "with-context"])
 
     def test_later_jobs_delete_old_rows_also_in_processes(self):
         def handle(item):
@@ -218,6 +292,18 @@ class AiosqliteTest(OnSqlite, TestCase):
 
         output = self.own.finish(testing.call_async(handle, ""))
         self.assertEqual(([int(each.body) for each in output], self.balance()), (list(range(30)), 30))
+
+    def test_a_push_that_cannot_be_written_fails_the_call_although_the_function_catches_it(self):
+        async def effect():
+            current_item().push("next", "x")
+            with suppress(Exception):
+                await self.own.execute("SELECT 1")
+
+        self.sql("CREATE TRIGGER full BEFORE INSERT ON ftq_outbox BEGIN SELECT RAISE(FAIL, 'on purpose'); END")
+        job = self.client.push(self.queue, "", ids=True).ids[0]
+        self.client.work(self.queue, lambda item: self.own.finish(self.own.once(item, "a", effect, None)), count=1)
+        self.assertIn("on purpose", self.client.status(self.queue, job).failure.reason)
+        self.step_expect("rows=0")
 
     def test_a_forgotten_await_is_no_success(self):
         async def handle(item):
@@ -254,18 +340,6 @@ class Alchemy(SessionCases):
 
 class PostgresDeploymentTest(DeploymentCases, TestCase):
     url, switch = POSTGRES.replace(":", "+psycopg:", 1), "SET search_path = {}"
-
-    def test_a_sweep_that_changes_the_row_of_pushes_costs_no_attempt(self):
-        def change_the_row_after_the_snapshot(connection, cursor, statement, *rest):
-            if statement.startswith("UPDATE ftq_once SET runs = runs + 1 WHERE") and not changed:
-                changed.append(cursor.execute("SELECT 1"))
-                self.sql("UPDATE ftq_once SET runs = runs")
-
-        self.kill(partial(self.bill, killed_after=2))
-        changed, self.engine = [], create_engine(self.url, poolclass=NullPool, isolation_level="REPEATABLE READ")
-        event.listen(self.engine, "before_cursor_execute", change_the_row_after_the_snapshot)
-        self.client.work(self.jobs, self.bill, count=1)
-        self.assertEqual((len(changed), self.outcome()), (1, (list(range(10)), list(range(10)))))
 
     def test_a_local_switch_in_the_function_gives_one_bill(self):
         for switch, has_table in (("SET LOCAL search_path = {}", True), ("SELECT set_config('search_path', '{}', true)", False)):
@@ -330,21 +404,20 @@ class SessionTest(Alchemy, CheckpointCases, OnPostgres, TestCase):
     def connect(self):
         return orm.Session(self.engine())
 
-    def test_an_idle_worker_sends_what_a_deleted_job_owes(self):
-        engine, made = create_engine(self.url), []
-        event.listen(engine, "connect", lambda connection, record: made.append(connection))
-        for in_process in (False, True):
+    def test_a_worker_or_its_process_serves_the_engine_that_has_created_the_tables(self):
+        def handle(item):
+            item.once(self.engine(), "a", lambda connection: bool(item.push("next", "y")))
+
+        engine = self.engine()
+        for options in ({}, {"processes": 1, "initializer": lambda: create_once_table(engine)}):
             self.reset()
             self.let_a_deleted_job_owe_a_push()
-            with mock.patch.dict(known.given._sources, clear=True):
-                if in_process:
-                    self.client.push(self.queue, "starts the process")
-                    self.idle_until_it_is_sent(processes=1, initializer=lambda: create_once_table(engine))
-                else:
-                    create_once_table(engine)
-                    engine.dispose()
-                    self.idle_until_it_is_sent()
-            self.assertEqual([each.closed for each in made if not each.closed], [], "forks would share these connections")
+            known._sources.clear()
+            if not options:
+                create_once_table(engine)
+            self.client.push(self.queue, "")
+            self.client.work(self.queue, handle, count=1, **options)
+            self.assertCountEqual([each.text for each in self.client.items("next")], "xy")
 
     def test_the_function_cannot_close_its_session(self):
         self.step_run("a job(call=close book=5)")
@@ -402,6 +475,15 @@ class AsyncSessionTest(OnPostgres, TestCase):
 
     def connect(self):
         return AsyncSession(self.pool)
+
+    def test_a_nested_transaction_takes_its_pushes_back(self):
+        async def write():
+            for cents in (1, 2, 4):
+                with suppress(OSError):
+                    async with self.own.connection.begin_nested():
+                        await self.act(current_item(), "push=2 raise" if cents == 2 else f"push={cents} book={cents}")
+
+        self.check_that_the_second_line_is_undone(write)
 
     def test_a_cancelled_call_on_an_engine_leaves_nothing(self):
         async def cancelled(connection):

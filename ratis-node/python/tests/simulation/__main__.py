@@ -14,7 +14,7 @@ from unittest import mock
 
 import ftqueue
 from ftqueue._worker import _clock, _deaths, _work_options
-from ftqueue._worker._once import call
+from ftqueue._worker._once import call, relays
 from ftqueue._worker._run import Run
 from ftqueue._worker._settlement import Settlement
 from tests.clock import virtual_clock
@@ -45,7 +45,9 @@ def run(seed: int) -> None:
             mock.patch("time.monotonic", clock.now),
             # Nothing may depend on the machine's randomness or threads.
             mock.patch.object(_work_options, "_jitter", random.Random(seed)),
-            mock.patch.object(call, "cleanup", mock.AsyncMock()),
+            mock.patch.object(call.cleanup, "run_if_due", mock.AsyncMock()),
+            # No relay moves the rows.
+            mock.patch.object(relays, "relayed", lambda found, patiently: (found, True)),
             mock.patch.object(_deaths, "threading", SimpleNamespace(Thread=_inline_thread)),
             # The history tells deliveries apart by their leases.
             mock.patch.object(Run, "__str__", lambda run: f"{name_of(run)} [{run.item.lease}]"),

@@ -1,14 +1,14 @@
 """`once` in the test kit, on SQLite, and its stored bytes. `tests/once` has the real workers and servers."""
 
+import random
 import sqlite3
 import unittest
 from unittest import mock
 
 import ftqueue
 from ftqueue import commands, testing
-from ftqueue._wire import _serials
-from ftqueue._worker import _savepoints, _split
-from ftqueue._worker._once import dialects, known, outcome, schema, sources
+from ftqueue._wire._codec import sized
+from ftqueue._worker._once import dialects, drivers, outcome, schema, stored
 from tests import REPOSITORY
 
 
@@ -59,28 +59,43 @@ class OnceTest(unittest.TestCase):
             handle.enqueue()
             self.assertEqual(jobs.run(), 2)
 
-    def test_a_push_through_the_client_inside_it_gets_one_warning(self):
+    def test_a_push_through_the_client_inside_it_is_refused(self):
         client = mock.Mock()
 
         def push():
             ftqueue.Client.push(client, "next", "a")
 
-        with self.assertNoLogs("ftqueue"):
-            testing.call(lambda item: self.credit(item) or push(), "")
-        with self.assertLogs("ftqueue") as logged:
-            testing.call(lambda item: item.once(self.db, "a", lambda: push() or push()), "")
-        (line,) = logged.output
-        self.assertIn("call item.push", line)
-        self.assertEqual(client._execute.call_count, 3)
+        testing.call(lambda item: self.credit(item) or push(), "")
+        with self.assertRaisesRegex(RuntimeError, "call item.push"):
+            testing.call(lambda item: item.once(self.db, "a", lambda: self.book() or push()), "")
+        self.assertEqual((client._execute.call_count, self.balance()), (1, 5))
 
-    def test_a_savepoint_that_is_set_again_keeps_the_earlier_pushes(self):
+    def test_a_savepoint_drops_its_pushes_without_an_outbox(self):
         def write():
-            for statement in ("SAVEPOINT a", b"RELEASE a; SAVEPOINT a;", "ROLLBACK WORK TO a", "SELECT '; ROLLBACK TO a '"):
-                _savepoints.follow(self.db, statement)
+            for statement in ("SAVEPOINT a", "ROLLBACK TO a", "RELEASE a"):
+                self.db.execute(statement)
                 ftqueue.current_item().push("next", statement[:2])
 
-        pushed = testing.call(lambda item: item.once(self.db, "a", write), "")
-        self.assertEqual([each.body for each in pushed], [b"SA", b"RO", b"SE"])
+        self.db.execute("DROP TABLE ftq_outbox")
+        for _ in range(2):
+            self.assertEqual(
+                [each.body for each in testing.call(lambda item: item.once(self.db, "a", write), "")], [b"RO", b"RE"]
+            )
+
+    def test_only_a_batch_of_its_own_transaction_takes_members(self):
+        def run(*calls):
+            def handle(item):
+                item.push("q", "", batch="outer")
+                item.once(self.db, "a", lambda: any(each(item) for each in calls))
+
+            return len(testing.call(handle, ""))
+
+        opens, closes = (lambda item: item.open_batch("b", "q", "")), (lambda item: item.close_batch("b"))
+        joins = lambda item: item.push("q", "", batch="b")  # noqa: E731
+        self.assertEqual((run(opens, joins, closes), run(closes)), (2, 1))
+        for calls in ([joins], [opens, closes, joins], [lambda item: item.close_batch("outer")]):
+            self.assertRaisesRegex(RuntimeError, "has not opened", run, *calls)
+        self.assertRaisesRegex(ValueError, "parent", run, lambda item: item.open_batch("b", "q", "", parent="outer"))
 
     def test_tasks_in_memory_run_twice(self):
         tasks, runs = ftqueue.Tasks(), []
@@ -144,29 +159,24 @@ class OnceTest(unittest.TestCase):
                 commands.close_batch("inner"),
             ]
 
-        stored = outcome.Outcome(b"7", b"", steps("old"), 9).encode("old")
+        listed = b"".join(sized(4, each.encoded) for each in steps("old"))
+        column = b"\x01" + sized(4, b"7") + sized(1, b"old") + b"\x00\x00\x0a" + listed + (9).to_bytes(8, "big")
         for batch in ("old", "new", None):
-            self.assertEqual(outcome.decode(stored, batch), (b"7", b"", steps(batch), 9, False))
-        self.assertEqual(outcome.decode(stored[:-8], None).serial, 0)
-        for damaged in (stored + b"x", *(stored[:end] for end in range(len(stored)) if end != len(stored) - 8)):
-            self.assertIsNone(outcome.decode(damaged, None))
+            self.assertEqual(stored.commands_of(outcome.decode(column), batch), steps(batch))
+        self.assertEqual((outcome.decode(column).serial, outcome.decode(column[:-8]).serial), (9, 0))
+        for damaged in (column + b"x", *(column[:end] for end in range(len(column)) if end != len(column) - 8)):
+            self.assertIsNone(outcome.decode(damaged))
 
-    def test_a_call_overtakes_a_plain_push_only_if_a_call_is_denied(self):
-        results = [commands.push("a", "x"), *_serials.guarded(1, [commands.push("a", "y")]), commands.push("b", "z")]
-
+    def test_the_serials_of_replayed_pushes_are_a_set_that_stays_small(self):
         def handle(item):
-            for queue, overtakes in (("a", True), ("b", False)):
-                refusal = ftqueue.RejectedError(ftqueue.Reason.ACCESS_DENIED, "no", 0, ftqueue.MissingRight("bob", "push", queue))
-                self.assertEqual(_split.SplitRequest(item, [], results).split_at(refusal), overtakes)
+            for serial in [*serials, *serials]:
+                found = outcome.Outcome(b"7", None, [commands.push("q", str(serial)).encoded], serial=serial)
+                drivers.finish(None, stored.replay(item._run, found, False))
+            item.result(item._saved["ftq.once"])
 
-        testing.call(handle, "")
-
-    def test_a_call_ends_the_pause_of_its_database(self):
-        source = sources.Function(lambda: self.db)
-        source.usable_from = float("inf")
-        with mock.patch.object(known.given, "note", return_value=source):
-            testing.call(self.credit, "")
-        self.assertEqual(source.usable_from, 0)
+        serials = random.Random(1).sample(range(1, 60), 59)
+        output = testing.call(handle, "", twice=True)
+        self.assertEqual(([int(each.body) for each in output], output.result), (serials, b"[1,59]"))
 
     def test_the_table_is_that_of_ftq(self):
         for vendor in ("postgresql", "mysql", "sqlite"):

@@ -5,7 +5,6 @@ import datetime
 import enum
 import gc
 import math
-import random
 import sqlite3
 import sys
 import threading
@@ -17,7 +16,7 @@ from unittest import mock
 
 import ftqueue
 from ftqueue import JobCancelledError, PermanentFailureError, Progress, Reason, commands, testing
-from ftqueue._wire import _checkpoints, _pushes
+from ftqueue._wire import _pushes
 from tests import LIMIT, REPOSITORY, eventually
 from tests.unit.fake import EXECUTE_AND_DROP
 from tests.unit.test_worker import ACK, GIVE_BACK, TRANSACTION, WithEndlessQueue
@@ -253,13 +252,6 @@ class WithOnceTest(unittest.TestCase):
             ):
                 with self.assertRaisesRegex(RuntimeError, "inside a database transaction"):
                     testing.call(lambda item, save=save: item.once(self.db, "a", lambda: save(item)), "")
-
-    def test_serials_are_a_set_that_stays_small(self):
-        saved, numbers = {}, random.Random(1).sample(range(1, 60), 59)
-        for count, number in enumerate(numbers, 1):
-            saved = {_checkpoints.ONCE: _checkpoints.with_serials(saved, [number, numbers[0]])}
-            self.assertEqual([each for each in range(70) if _checkpoints.has_serial(saved, each)], sorted(numbers[:count]))
-        self.assertEqual(saved, {"ftq.once": b"[1,59]"})
 
     def test_only_neighbours_without_a_key_are_merged(self):
         keyed = [commands.push("q", "a", **key) for key in ({"key": "k", "key_for": 1}, {"unique": "u"}) for _ in range(2)]

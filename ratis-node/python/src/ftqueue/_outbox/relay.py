@@ -235,13 +235,6 @@ class Relay:
         self.failure = failure
 
 
-def wake_all(outbox: Outbox | None = None) -> None:
-    """Wakes the relays of this process, or only those of one outbox."""
-    for each in _started.copy():
-        if outbox in (None, each.outbox):
-            each.wake()
-
-
 def _located(location: str) -> list[tuple[Outbox, Relay]]:
     for each in _started.copy():
         each.await_start()

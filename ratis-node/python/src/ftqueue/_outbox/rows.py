@@ -31,9 +31,6 @@ def insert(outbox: Outbox, command: Command[Any]) -> tuple[str, list[object]]:
 def _of_push(push: _pushes.Push, encoded: bytes) -> dict[str, object]:
     """Prefers the readable columns, in which plain SQL can correct a refused row."""
     tags = push.tags
-    if encoded[0] == _pushes._DELAYED_PUSH:
-        reader = Reader(encoded, 2 + (4 if isinstance(push.queue, int) else 1 + encoded[2]))
-        tags = {1: reader.take(8), 2: reader.sized(1), 3: reader.take(8)}
     options: dict[str, Any] = {OPTIONS[tag - 1]: _column(OPTIONS[tag - 1], value) for tag, value in tags.items() if value}
     if options.get("due_at_ms", 0) > time.time() * 1000 + MOST_MILLIS:
         raise ValueError("an item is due in at most 366 days; give an earlier time")

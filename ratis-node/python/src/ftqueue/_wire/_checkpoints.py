@@ -1,7 +1,7 @@
 """The names and values of checkpoints, also the reserved ones that all workers share."""
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from ._codec import Reader
@@ -15,7 +15,7 @@ _RESERVED = "ftq."
 PROGRESS = "ftq.progress"
 #: How many uncounted deliveries ended with a stop after a checkpoint.
 STOPS = "ftq.stops"
-#: The serial numbers of the calls of `once` whose pushes are stored, as `[FIRST, COUNT, FIRST, COUNT, ...]`.
+#: The serials of the pushes that the job has replayed from the rows of earlier releases.
 ONCE = "ftq.once"
 
 _MOST_BYTES, _MOST_BYTES_WITH_BODY, _LENGTH_BYTES = 60 << 10, (1 << 20) - 10, 3
@@ -72,28 +72,3 @@ def values(saved: Saved) -> dict[str, Any]:
 def stops(saved: Saved) -> int:
     text = saved.get(STOPS, b"")
     return int(text) if text.isdigit() and len(text) < 19 else 0
-
-
-def has_serial(saved: Saved, serial: int) -> bool:
-    return any(first <= serial < first + count for first, count in _ranges(saved))
-
-
-def has_serials(saved: Saved) -> bool:
-    return ONCE in saved and bool(_ranges(saved))
-
-
-def with_serials(saved: Saved, serials: Iterable[int]) -> bytes:
-    """Returns the next value of ONCE. The serials of one run follow each other, so they take one range."""
-    flat: list[int] = []
-    for first, count in sorted([*_ranges(saved), *((each, 1) for each in serials)]):
-        if flat and first <= flat[-2] + flat[-1]:
-            flat[-1] = max(flat[-1], first + count - flat[-2])
-        else:
-            flat += first, count
-    return encode(ONCE, flat)
-
-
-def _ranges(saved: Saved) -> list[tuple[int, int]]:
-    flat = json.loads(saved.get(ONCE, b"[]"))
-    readable = isinstance(flat, list) and all(type(each) is int for each in flat)
-    return list(zip(flat[::2], flat[1::2], strict=False)) if readable else []

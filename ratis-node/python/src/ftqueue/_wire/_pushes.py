@@ -6,13 +6,14 @@ from typing import Any, NamedTuple
 
 from .. import commands
 from ..commands import Command, Queue
-from . import _replies, _serials
+from . import _replies
 from ._codec import Reader, sized
 
 _PLAIN_PUSH, _DELAYED_PUSH, _PUSH_FOR_IDS = 0x03, 0x08, 0x11
 _TAGGED_PUSHES = (0x10, _PUSH_FOR_IDS)
 OPEN_BATCH, CLOSE_BATCH = (0x22, 0x27, 0x56), 0x23
 _KEY_TAG, _ATTRIBUTES_TAG, _GROUP_TAG, _UNIQUE_TAG, BATCH_TAG = 2, 4, 7, 8, 10
+_TIME_TAGS = (1, 5)
 
 
 class Push(NamedTuple):
@@ -32,18 +33,24 @@ class Push(NamedTuple):
         adds, group = (self.queue, len(self.bodies), sum(map(self.size_of, self.bodies))), self.tags.get(_GROUP_TAG, b"")
         return Command(encoded or self.prefix + commands._batch(self.bodies), _replies.pushed, adds, group=group.decode())
 
+    def with_ids(self, timed: bool = True) -> Command[Any]:
+        """Returns the push that asks for its ids. Unless it is `timed`, it has no delay and no due time."""
+        tags = {tag: value for tag, value in self.tags.items() if timed or tag not in _TIME_TAGS}
+        return self.command(encoded(self.queue, tags, self.bodies, ids=True))
+
 
 def read_push(encoded: bytes) -> Push | None:
     """Returns None for another command, and raises one of MALFORMED for a damaged one."""
     if encoded[0] not in (_PLAIN_PUSH, _DELAYED_PUSH, *_TAGGED_PUSHES):
         return None
-    reader, key = Reader(encoded, 1), b""
+    reader, tags = Reader(encoded, 1), {}
     queue = reader.number(4) if reader.number(1) == 1 else reader.text()
     if encoded[0] == _DELAYED_PUSH:
-        _delay, key, _key_millis = reader.take(8), reader.sized(1), reader.take(8)
+        fields = reader.take(8), reader.sized(1), reader.take(8)
+        tags = {tag: value for tag, value in enumerate(fields, 1) if value not in (b"", bytes(8))}
     head = encoded[: reader.at]
-    tags = reader.tags() if encoded[0] in _TAGGED_PUSHES else {}
-    has_key = bool(key) or _KEY_TAG in tags or _UNIQUE_TAG in tags
+    tags = reader.tags() if encoded[0] in _TAGGED_PUSHES else tags
+    has_key = _KEY_TAG in tags or _UNIQUE_TAG in tags
     return Push(queue, head, encoded[: reader.at], tags, has_key, _replies.bodies(encoded[reader.at :]))
 
 
@@ -77,7 +84,7 @@ def _has_member(steps: Sequence[Command[Any]], batch: bytes) -> bool:
     return any(each.encoded[0] != CLOSE_BATCH and needed_batch(each) == batch for each in steps)
 
 
-def _opened(step: Command[Any]) -> bytes:
+def opened_batch(step: Command[Any]) -> bytes:
     return Reader(step.encoded, 1).sized(1) if step.encoded[0] in OPEN_BATCH else b""
 
 
@@ -86,18 +93,10 @@ def closes_early(step: Command[Any], unsent: Sequence[Command[Any]]) -> bool:
     return step.encoded[0] == CLOSE_BATCH and _has_member(unsent, needed_batch(step))
 
 
-def with_their_opens(steps: Sequence[Command[Any]], unsent: Sequence[Command[Any]]) -> Sequence[Command[Any]]:
-    """Returns the steps after copies of the unsent commands that open their batches. An equal open changes nothing."""
-    for each in reversed(unsent):
-        if (batch := _opened(each)) and batch in map(needed_batch, steps):
-            steps = [each, *steps]
-    return steps
-
-
 def overtaken_batch(sent: Sequence[Command[Any]], unsent: Sequence[Command[Any]]) -> str | None:
     """Returns a batch that the sent commands fill before the unsent ones open it, or close before those fill it."""
-    for batch in filter(None, map(_opened, unsent)):
-        if _has_member(sent, batch) and batch not in map(_opened, sent):
+    for batch in filter(None, map(opened_batch, unsent)):
+        if _has_member(sent, batch) and batch not in map(opened_batch, sent):
             return batch.decode()
     return next((needed_batch(each).decode() for each in sent if closes_early(each, unsent)), None)
 
@@ -107,8 +106,7 @@ def merged(steps: Sequence[Command[Any]], most: int) -> Sequence[Command[Any]]:
     if len(steps) <= most:
         return steps
     fewer: list[Command[Any]] = []
-    # A guard counts its steps, so they stay as they are.
-    parsed = [(step, None if len(each) > 1 else read_push(step.encoded)) for each in _serials.groups(steps) for step in each]
+    parsed = [(step, read_push(step.encoded)) for step in steps]
     for prefix, group in groupby(parsed, lambda each: each[1].prefix if each[1] and not each[1].has_key else None):
         alike = list(group)
         fewer += _joined([push for _, push in alike if push]) if prefix else [step for step, _ in alike]

@@ -6,13 +6,12 @@ from typing import Any, NamedTuple
 from .. import commands
 from ..commands import Command
 from ._pushes import read_push
-from ._serials import MOST_STEPS
-from ._tracing import untraced
+from ._tracing import MOST_STEPS, untraced
 
 #: The head of the transaction and an acknowledgement take the rest.
 _MOST_BYTES = commands._MAX_COMMAND_BYTES - 32
 
-#: A checkpoint and its serials take the other two operations.
+#: As in Java. A checkpoint takes a further operation.
 _MOST_OTHERS = MOST_STEPS - 2
 
 
@@ -60,7 +59,7 @@ class RequestSize:
         if self._merged.steps > len(self._commands):
             self._merged = self._before_last
 
-    def require_fit(self, result_bytes: int, in_once: bool) -> None:
+    def require_fit(self, result_bytes: int) -> None:
         """Raises ValueError unless one request can carry the commands beside a result of so many bytes."""
         pushes, size = len(self._commands) - self._others, self._size
         if len(self._commands) >= MOST_STEPS and (pushes > commands._MAX_PUSHES or size + result_bytes > _MOST_BYTES):
@@ -75,6 +74,4 @@ class RequestSize:
             limit = "1 MiB of pushes, with their options and its result"
         else:
             return
-        if in_once:
-            raise ValueError(f"one call of once holds at most {limit}; spread them over several calls")
         raise ValueError(f"a run holds at most {limit}; store each part of them with a checkpoint or a step")

@@ -9,7 +9,8 @@ from .. import commands
 from ..commands import Command
 from . import _push_hooks
 from ._pushes import merged
-from ._serials import MOST_STEPS
+
+MOST_STEPS = commands._MAX_OPERATIONS
 
 
 @dataclass(repr=False)
@@ -47,16 +48,6 @@ def unmerged_transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
         return commands.transaction(steps)
     except ValueError:
         return commands.transaction(_untraced(steps))
-
-
-def fitting(earlier: Sequence[Command[Any]], steps: Sequence[Command[Any]]) -> Sequence[Command[Any]]:
-    """Returns the steps as `transaction` can send them after the earlier ones, or raises like it."""
-    most = MOST_STEPS - len(earlier)
-    try:
-        commands.transaction(merged([*earlier, *steps], MOST_STEPS))
-    except ValueError:
-        transaction([*earlier, *(steps := _untraced(steps))])
-    return merged(steps, most)
 
 
 def untraced(step: Command[Any]) -> Command[Any]:

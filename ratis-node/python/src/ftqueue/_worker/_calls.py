@@ -9,7 +9,6 @@ from functools import partial
 
 from ..errors import PermanentFailureError, WorkerFaultError
 from . import _spans, _sqlalchemy_writes
-from ._once import known, replays
 from ._run import run_of
 from ._work_item import WorkItem, handled
 
@@ -21,12 +20,10 @@ def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException
     try:
         with _spans.tracer.attempt(run):
             _sqlalchemy_writes.watch()
-            known.adopt(run)
             for result in _parts(_waited(handler(item))):
                 _require_done(item, _waited(result))
             run.require_finished()
             require_no_interrupt(item)
-            replays.warn_of_uncalled(run)
     except BaseException as error:
         run.wind_down()
         return blame(item, error)
@@ -43,11 +40,9 @@ async def await_handler(handler: Callable[[WorkItem], object], item: WorkItem) -
     try:
         with _spans.tracer.attempt(run):
             _sqlalchemy_writes.watch()
-            await known.adopt_in_task(run)
             for result in _parts(await _awaited(handler(item))):
                 _require_done(item, await _awaited(result))
             run.require_finished()
-            replays.warn_of_uncalled(run)
     except BaseException as raised:
         if not isinstance(raised, GeneratorExit):
             await run.wind_down()

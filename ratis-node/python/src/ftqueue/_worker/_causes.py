@@ -8,7 +8,6 @@ from typing import Any
 from .._connection._failures import DescribedError, is_not_yet, is_worker_fault
 from .._wire import _replies
 from .._wire._pushes import read_push
-from .._wire._serials import is_guard
 from ..commands import Command, Queue
 from ..errors import (
     GroupFull,
@@ -61,7 +60,7 @@ def of_refusal(error: RejectedError, request: Command[Any], results: Sequence[Co
     return Cause.BLOCKED_CHECKPOINT if checkpoint else Cause.BLOCKED
 
 
-def explained(error: RejectedError, results: Sequence[Command[Any]], checkpoint: bool) -> Exception:
+def explained(error: RejectedError, checkpoint: bool) -> Exception:
     """Returns what the handler, the log and the item's record get for a refusal."""
     if checkpoint and error.reason is Reason.TOO_LARGE:
         return PermanentFailureError(error.hint)
@@ -70,10 +69,6 @@ def explained(error: RejectedError, results: Sequence[Command[Any]], checkpoint:
         # A grant would read a label with a wildcard as a pattern.
         grant = shlex.join([identity, right, queue if isinstance(queue, str) and not re.search(r"[*?[\\]", queue) else "QUEUE"])
         error = RejectedError(error.reason, f"{error.hint}; cancel the job, or run: ftq access grant {grant}", error.log_index)
-    if error.reason in (Reason.ACCESS_DENIED, Reason.NO_SUCH_QUEUE) and any(map(is_guard, results)):
-        # Corrected code does not change the pushes that a once has committed.
-        repair = "to drop a wrong push of once, see 'ftq outbox unsent'"
-        return RejectedError(error.reason, f"{error.hint}; {repair}", error.log_index)
     return error
 
 

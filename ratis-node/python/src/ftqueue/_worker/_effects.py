@@ -1,7 +1,6 @@
 """The calls of `once` in one run. They take turns, so that their pushes have the order of their commits."""
 
 import asyncio
-import secrets
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future, wait
@@ -17,35 +16,18 @@ _POLLS_UNTIL_WARNING = 100
 class Effects:
     """Only the call that has the turn uses the public fields."""
 
-    def __init__(self, follows_stored_pushes: bool) -> None:
-        #: An earlier run has stored pushes whose serials the item remembers, such as those of hooks.
-        self.follows_stored_pushes = follows_stored_pushes
+    def __init__(self) -> None:
         #: By key and name, the scope of each call that has returned.
         self.returned: dict[tuple[str, str], Scope] = {}
-        #: By name, the serials of earlier effects whose pushes only a further call can send.
-        self.awaiting_call: dict[str, int] = {}
-        #: The serials that calls have replayed.
-        self.replayed: set[int] = set()
-        #: For each effect that is not known to have committed: its row of pushes, and the databases that were asked for that.
-        self.in_doubt: dict[tuple[str, str], tuple[str, set[object]]] = {}
-        #: For each database, the last row of owed pushes that the run has read.
-        self.adopted_through: dict[object, str] = {}
         #: How many calls have found their effect committed.
         self.skipped = 0
-        #: At least the size of the owed commands that the run holds.
-        self.owed_steps = self.owed_bytes = 0
-        self._serial, self._lock = 0, threading.Lock()
+        self._lock = threading.Lock()
         #: For each call, the first of which has the turn: its event loop, and what it waits for.
         self._calls: dict[object, tuple[object, Future[None] | None]] = {}
 
     @property
     def are_running(self) -> bool:
         return bool(self._calls)
-
-    def next_serial(self) -> int:
-        """Returns a number that no other run gives to the commands which a later call replays."""
-        self._serial = (self._serial or secrets.randbelow(2**52 - 1)) + 1
-        return self._serial
 
     async def await_turn(self, call: object, suspends: bool, require_going_on: Callable[[], None]) -> None:
         """Blocks unless it `suspends`. The caller must `leave`, also if this raises."""

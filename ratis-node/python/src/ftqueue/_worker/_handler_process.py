@@ -13,6 +13,7 @@ from queue import SimpleQueue
 from typing import Any
 
 from .._connection._failures import DescribedError, describe, is_worker_fault, portable
+from .._outbox.tables import Outbox
 from ..errors import JobInterrupted, WorkerFaultError
 from ..items import Lease
 from . import _deaths, _presence, _spans
@@ -20,8 +21,8 @@ from ._calls import call
 from ._handlers import stop_signals
 from ._messages import CANCELLABLE, Message, Reply
 from ._once import known
-from ._once.sweeper import Sweeper
-from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, NextSerial, Question, Report, Response, Started
+from ._once.relays import Relays
+from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, IsRelayed, Question, Report, Response, Started
 from ._run import run_of
 from ._work_item import WorkItem
 from ._work_options import WorkOptions
@@ -61,7 +62,7 @@ class HandlerProcess:
         #: Acquired for good when the thread for the side pipe starts. A handler that needs none can fork safely.
         self._listening = threading.Lock()
         self._replies: dict[int, Callable[[Any], None]] = {}
-        self._numbers, self._orphaned, self._sweeps = count(), False, False
+        self._numbers, self._orphaned = count(), False
         self._item: WorkItem | None = None
         self._failed: WorkItem | None = None
         # A fork that returns from the handler must not answer too.
@@ -71,20 +72,18 @@ class HandlerProcess:
         """Returns when the worker says so, or is gone."""
         with stop_signals(lambda: None), self._worker.socket, self._side_pipe.socket:
             with ExitStack() as hooks, suppress(EOFError, ConnectionError):
-                self._worker.send(Started(self._start(hooks)))
-                self._sweep_own_engines(hooks)
+                # The worker relays for the databases that the program has named so far.
+                of_worker = {each.label for each in known.given()}
+                failure = self._start(hooks)
+                own = Relays(lambda: [each for each in known.given() if each.label not in of_worker], self._options.cluster)
+                hooks.callback(hooks.enter_context(own).finish)
+                self._worker.send(Started(failure))
                 for message in iter(self._worker.receive, EXIT):
                     if isinstance(message, WorkItem):
                         self._worker.send(self._handle(message))
-                        self._sweep_own_engines(hooks)
                     elif isinstance(message, Report) and self._failed:
                         self._report(self._failed, message.line)
             _flush_reports()
-
-    def _sweep_own_engines(self, hooks: ExitStack) -> None:
-        if not self._sweeps and known.given.has_own():
-            self._sweeps = True
-            hooks.callback(hooks.enter_context(Sweeper(known.given, self._options.cluster)).finish)
 
     def _start(self, hooks: ExitStack) -> str:
         try:
@@ -101,7 +100,7 @@ class HandlerProcess:
         self._item, self._failed, run = item, None, run_of(item)
         run.begin(item)
         run.tell, run.receive, run.cluster = self._tell, partial(self._ask, item.lease), self._options.cluster
-        run.serial_of_parent = self._next_serial
+        run.relayed_by_worker = self._relayed_by_worker
         with _presence.working(self._options.application.by_command):
             raised = call(self._options.handler, item)
         self._item = run.tell = None
@@ -118,16 +117,16 @@ class HandlerProcess:
         self._worker.send(REPORTED)
 
     def _tell(self, message: object) -> None:
-        if message == CANCELLABLE or isinstance(message, (Question, NextSerial)):
+        if message == CANCELLABLE or isinstance(message, (Question, IsRelayed)):
             self._start_listening()
         self._worker.send(message)
 
     def _ask(self, lease: Lease, message: Message, reply: Reply) -> None:
         self._request(lambda number: Question(number, lease, message), reply)
 
-    def _next_serial(self) -> int:
-        answers: SimpleQueue[int | BaseException] = SimpleQueue()
-        self._request(NextSerial, answers.put)
+    def _relayed_by_worker(self, found: Outbox, patiently: bool) -> tuple[Outbox, bool]:
+        answers: SimpleQueue[tuple[Outbox, bool] | BaseException] = SimpleQueue()
+        self._request(lambda number: IsRelayed(number, found, patiently), answers.put)
         if isinstance(answer := answers.get(), BaseException):
             raise answer
         return answer

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
-from .._wire import _checkpoints
 from ..commands import Command
 from ..errors import JobInterrupted
 from ..records import Progress
@@ -13,20 +12,11 @@ CANCELLABLE = "cancellable"
 
 
 class Save(NamedTuple):
-    """A checkpoint with the results that it stores. With the name `ONCE`, it only carries these."""
+    """A checkpoint with the results that it stores."""
 
     name: str
     value: bytes
     results: Sequence[Command[Any]]
-    #: Of the committed effects among them: those that the item must remember, and those that are owed.
-    serials: Sequence[int] = ()
-    owed: Sequence[int] = ()
-
-    def values(self, saved: _checkpoints.Saved) -> dict[str, bytes]:
-        """Returns the checkpoints that it sets on an item which has these."""
-        if self.serials or self.name == _checkpoints.ONCE:
-            return {self.name: self.value, _checkpoints.ONCE: _checkpoints.with_serials(saved, self.serials)}
-        return {self.name: self.value}
 
 
 class MayGoOn(NamedTuple):

@@ -3,7 +3,7 @@
     worker                 handler process
                       <-   Started
     WorkItem          ->
-                      <-   any number of messages about the run: Limits, CANCELLABLE, Committed, Question
+                      <-   any number of messages about the run: Limits, CANCELLABLE, Wake, Question, IsRelayed
                       <-   Answer
     Report            ->   only if the answer `holds_failure`
                       <-   REPORTED
@@ -19,6 +19,7 @@ import threading
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
+from .._outbox.tables import Outbox
 from .._wire._codec import sized
 from ..commands import Command
 from ..items import Lease
@@ -53,15 +54,17 @@ class Question(NamedTuple):
     message: Message
 
 
-class NextSerial(NamedTuple):
-    """Asks for a serial. With their own, short-lived processes would use up the ranges that the cluster remembers."""
+class IsRelayed(NamedTuple):
+    """Asks for the worker's answer to `relays.relayed`."""
 
     number: int
+    found: Outbox
+    patiently: bool
 
 
 class Response(NamedTuple):
     number: int
-    verdict: Verdict | int
+    verdict: Verdict | tuple[Outbox, bool]
 
 
 class Interrupt(NamedTuple):

@@ -23,14 +23,15 @@ from typing import NamedTuple
 from .._connection import _green
 from .._connection._engine import Engine, complete
 from .._connection._failures import DescribedError
+from .._outbox.tables import Outbox
 from ..errors import WorkerFaultError
 from ..worker import GRACE_SECONDS, Ended, WorkItem, WorkOptions
 from ._deaths import REPORT_SECONDS
 from ._limits import Limits
 from ._messages import CANCELLABLE, Verdict, refuse_late
-from ._once.owed import next_serial
-from ._output import Committed, Entry
-from ._pipes import EXIT, REPORTED, Answer, Interrupt, LoopPipe, NextSerial, Question, Report, Response, Started
+from ._once import relays
+from ._output import Entry
+from ._pipes import EXIT, REPORTED, Answer, Interrupt, IsRelayed, LoopPipe, Question, Report, Response, Started
 from ._run import run_of
 from ._supervisor import Supervisor, kill
 
@@ -130,13 +131,15 @@ class _Process:
             self._answered(self.job, message)
         elif isinstance(message, Limits) and self.job:
             run_of(self.job.item).limit(message)
-        elif isinstance(message, Committed) and self.job and message.serial:
-            run_of(self.job.item).unsent[message.serial] = message
+        elif isinstance(message, relays.Wake):
+            relays.wake(None, message.target)
         elif isinstance(message, Question):
             receive = run_of(self.job.item).receive if self.job and self.job.item.lease == message.lease else None
             (receive or refuse_late)(message.message, partial(self._respond, message.number))
-        elif isinstance(message, NextSerial) and self._options.cluster:
-            self._side_pipe.send(Response(message.number, next_serial(self._options.cluster)))
+        elif isinstance(message, IsRelayed):
+            asked = relays.in_thread("ftqueue-relayed", partial(relays.relayed, message.found, message.patiently))
+            answer = asyncio.wrap_future(asked, loop=self._loop)
+            answer.add_done_callback(lambda _: self._respond(message.number, answer.exception() or answer.result()))
         elif message == CANCELLABLE:
             self._cancellable = True
         elif message == REPORTED and self._reported:
@@ -147,13 +150,13 @@ class _Process:
             self._go_on()
         self._changed()
 
-    def _respond(self, number: int, verdict: Verdict) -> None:
+    def _respond(self, number: int, verdict: Verdict | tuple[Outbox, bool]) -> None:
         self._side_pipe.send(Response(number, verdict))
 
     def _answered(self, job: _Job, answer: Answer) -> None:
         self.job, run = None, run_of(job.item)
         self._kill_after(None)
-        run.output.entries = [Entry(answer.steps, run.output.whole)] if answer.steps else []
+        run.output.entries = [Entry(each, run.output.whole) for each in answer.steps]
         run.output.whole.value, run.returned_text = answer.value, answer.returned_text
         run.task_failed = answer.task_failed
         if answer.holds_failure and self.state is _State.RUNNING:

@@ -7,7 +7,6 @@ messages keep the two in step. These must stay true:
 
 - What a handler adds is stored, or the job is not acknowledged. After RETURNED, adding raises.
 - From ENDING on, `ending` decides the settlement, whatever the handler returns or catches.
-- `unsent` has the commands of each committed effect until the cluster has them, so any end of the run can send them.
 """
 
 import asyncio
@@ -24,6 +23,7 @@ from typing import Any, NamedTuple, NoReturn, Protocol, TypeVar
 
 from .. import commands
 from .._connection._failures import MisuseError
+from .._outbox.tables import Outbox
 from .._wire import _checkpoints, _task_bodies
 from ..commands import Command
 from ..errors import FtqError, JobInterrupted
@@ -33,7 +33,7 @@ from . import _clock
 from ._effects import Effects
 from ._limits import Limits
 from ._messages import Message, Reply, RunEnds, Save, TimedOut, Verdict, refuse_late
-from ._output import Added, Committed, Origin, PendingOutput, ReturnValue, Scope, handled
+from ._output import Added, PendingOutput, ReturnValue, Scope, handled
 from ._remembered import Memory, RememberedCalls
 from ._rules import Cause, Decision
 
@@ -41,6 +41,8 @@ T = TypeVar("T")
 
 #: True during a call of `once`, including the commit hooks of its database.
 inside_once = ContextVar("ftqueue inside once", default=False)
+#: The pushes of the call of `once` whose transaction this thread or task has.
+open_once: ContextVar["OncePushes | None"] = ContextVar("ftqueue open once", default=None)
 
 log = logging.getLogger("ftqueue")
 
@@ -82,6 +84,18 @@ class StepsOfRun(Protocol):
     def wind_down(self) -> Any: ...
 
 
+class OncePushes(Protocol):
+    """What a run needs of the `Pushes` of a call of `once`."""
+
+    @property
+    def run(self) -> "Run | None": ...
+
+    @property
+    def is_open(self) -> bool: ...
+
+    def take(self, command: Command[Any]) -> bool: ...
+
+
 class Unstarted(NamedTuple):
     """A call that has returned a coroutine, and where it was made."""
 
@@ -95,8 +109,8 @@ class Policy(NamedTuple):
 
     #: Whether the job can run again. If not, `once` needs no table.
     may_repeat: bool = True
-    #: Whether a crash can take what the run has in memory. If not, all committed pushes are as safe as owed ones.
-    may_crash: bool = True
+    #: Takes the pushes of `once`, if there is no outbox and no cluster.
+    store: Callable[[Command[Any]], None] | None = None
     #: The task that calls a blocking handler.
     blocking_task: object = None
     #: What remembers the job's calls, if no cluster does.
@@ -126,8 +140,8 @@ class Run:
     post: Callable[[Callable[[], object]], None] | None = None
     #: In a handler process: sends the worker a message that has no answer.
     tell: Callable[[object], None] | None = None
-    #: In a handler process: waits for a serial for owed pushes.
-    serial_of_parent: Callable[[], int] | None = None
+    #: In a handler process: waits for the worker's answer to `relays.relayed`.
+    relayed_by_worker: Callable[[Outbox, bool], tuple[Outbox, bool]] | None = None
 
     # ---- The interrupt.
     interrupted = False
@@ -164,7 +178,7 @@ class Run:
     #: Since when its work is not stored.
     started_at = 0.0
     overdue = has_saved = outlasts_cancellation = False
-    #: The log says that the job is dead or cancelled. Its report or its last pushes may still keep the run.
+    #: The log says that the job is dead or cancelled. Its report may still keep the run.
     end_is_logged = False
     #: The refusal which has said that the lease is lost.
     lost: BaseException | None = None
@@ -180,8 +194,6 @@ class Run:
 
     def __init__(self) -> None:
         self.output = PendingOutput()
-        #: By their serials, in the order of their commits.
-        self.unsent: dict[int, Committed] = {}
         #: By a token of each call, which removes it when it starts.
         self.unstarted: dict[object, Unstarted] = {}
         #: The transactions of SQLAlchemy that the job has used, and in which scopes.
@@ -204,14 +216,9 @@ class Run:
         return self.item._saved
 
     @property
-    def taken_millis(self) -> int:
-        """By the cluster's clock."""
-        return self.item._taken_millis
-
-    @property
     def effects(self) -> Effects:
         with self.output.lock:
-            self._effects = self._effects or Effects(_checkpoints.has_serials(self.saved))
+            self._effects = self._effects or Effects()
             return self._effects
 
     @property
@@ -223,8 +230,8 @@ class Run:
     @property
     def in_once(self) -> bool:
         """Whether a push of this thread or task joins the transaction of a `once`."""
-        scope = self.output.by_context()
-        return scope.outer is not None and not scope.step
+        pushes = open_once.get()
+        return pushes is not None and pushes.run is self and pushes.is_open
 
     # ---- The states.
 
@@ -240,6 +247,8 @@ class Run:
     def close(self) -> None:
         """Notes that the handler has returned or raised."""
         self._advance(State.RETURNED)
+        if self.output.entries:
+            self.output.drop_rolled_back(of_all_threads=True)
         if self._effects and (skipped := self._effects.skipped):
             log.info("item %s has skipped %d of its calls of once, whose effects had committed before", self.id, skipped)
         if self._calls and (skipped := self._calls.skipped):
@@ -303,9 +312,10 @@ class Run:
         return {"group": group} if group else {}
 
     def add(self, command: Command[Any]) -> Added:
-        """Raises like `require_live`."""
+        """Raises like `require_live`, and inside `once` like its `take`."""
+        pushes = open_once.get()
         # Checked afterwards, so that a result is never both accepted and too late.
-        if self.is_live:
+        if self.is_live and not (pushes and pushes.run is self and pushes.take(command)):
             self.output.add(command)
         return self.require_live()
 
@@ -315,22 +325,9 @@ class Run:
             self.output.set_value(value)
         return self.require_live()
 
-    def add_committed(self, committed: Committed, origin: Origin = Origin.CALL) -> None:
-        """Raises like `require_live`."""
-        if self.is_live:
-            with self.output.lock:
-                self.output.add_committed(committed, origin)
-                if self.tell:
-                    self.tell(committed)
-                elif committed.serial:
-                    self.unsent[committed.serial] = committed
-        self.require_live()
-
     def note_stored(self, save: Save) -> None:
         with self.output.lock:
-            self.saved.update(save.values(self.saved))
-            for serial in (*save.serials, *save.owed):
-                self.unsent.pop(serial, None)
+            self.saved[save.name] = save.value
 
     def acknowledgement(self) -> Command[bool | None]:
         result = self.output.whole.value

@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Coroutine, Sequence
+from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
 from typing import Any, Protocol
 
@@ -42,9 +42,7 @@ class Owner(Protocol):
 class Saves:
     """A checkpoint is stored or ends its run, since the handler no longer has the results that it carries."""
 
-    def __init__(
-        self, engine: Engine, worker: Owner, store: Callable[[Run, Sequence[Command[Any]], Save], Awaitable[Any]]
-    ) -> None:
+    def __init__(self, engine: Engine, worker: Owner, store: Callable[[Run, Command[Any], Save], Awaitable[Any]]) -> None:
         self._engine, self._worker, self._store, self._now = engine, worker, store, _clock.now
 
     def receive(self, run: Run, message: Message, reply: Reply) -> None:
@@ -71,7 +69,7 @@ class Saves:
         if run.ending:
             return
         try:
-            await self._store(run, _checkpoints_of(run, save), save)
+            await self._store(run, commands._checkpoint(run.item, save.name, save.value), save)
         except Exception as error:
             run.lost = error if is_lost(error) else run.lost
             run.end(error)
@@ -112,10 +110,6 @@ class Saves:
             self._engine.loop.call_later(_PROGRESS_SECONDS, reply, False)
         else:
             self._engine.execute(command, lease_from=run.lease_from).add_done_callback(answered)
-
-
-def _checkpoints_of(run: Run, save: Save) -> list[Command[Any]]:
-    return [commands._checkpoint(run.item, *each) for each in save.values(run.saved).items()]
 
 
 def handover(item: Item) -> Command[Any]:

@@ -47,6 +47,6 @@ def watching(seen: Switches) -> Iterator[None]:
         _seen.reset(token)
 
 
-def follow(sql: str) -> None:
-    if (seen := _seen.get()) is not None:
-        seen.follow(sql)
+def follow(sql: object) -> None:
+    if (seen := _seen.get()) is not None and isinstance(sql, (str, bytes)):
+        seen.follow(sql if isinstance(sql, str) else sql[:_MOST_CHARACTERS].decode("latin-1"))

@@ -3,7 +3,7 @@
 import asyncio
 import json
 import logging
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
@@ -12,22 +12,20 @@ from typing import Any, Protocol
 from .. import commands
 from .._connection._engine import Engine
 from .._connection._failures import DescribedError, describe, is_not_yet, is_worker_fault, retry_delay, stack_of, with_frames
-from .._wire import _checkpoints
+from .._wire import _checkpoints, _tracing
 from .._wire._task_bodies import NO_VALUE
 from ..commands import Command
 from ..errors import FtqError, JobInterrupted, OutcomeUnknownError, Reason, RejectedError, WorkerFaultError
 from ..records import Progress
-from . import _causes, _clock, _last_pushes, _rules
+from . import _causes, _clock, _rules
 from ._excuses import Excuses, uncounted_deliveries
 from ._full_groups import FullGroups
 from ._insisting import insist, is_cancelled, is_lost
-from ._last_pushes import Job
 from ._messages import Save
 from ._output import ReturnValue
 from ._rules import Action, Cause, Decision, Phase
 from ._run import Run
 from ._saves import handover
-from ._split import SplitRequest
 from ._waiting import WaitingResults
 from ._work_options import WorkOptions
 
@@ -108,9 +106,7 @@ class Settlement:
                     log.warning(overlap, str(run), group)
                 else:
                     log.info("item %s was cancelled", str(run))
-                await _last_pushes.send(self._engine, run, Job.CANCELLED)
                 return
-            await _last_pushes.send(self._engine, run, Job.LEFT)
             if run.overdue and is_lost(error):
                 await self._report_if_expired(run, raised or DescribedError("its handler returned after the lease had expired"))
             if not run.end_is_logged:
@@ -141,7 +137,7 @@ class Settlement:
 
     async def _acknowledge(self, run: Run) -> None:
         try:
-            reply = await self.store(run, [run.acknowledgement()])
+            reply = await self.store(run, run.acknowledgement())
         except ValueError as too_large:
             await self._carry_out(run, too_large, *self._decide(run, Cause.FAILED, too_large))
         except RejectedError as error:
@@ -166,37 +162,30 @@ class Settlement:
             why = "its queue has no keep_done, or space is short" if returned else "the cluster has no space for done jobs"
             log.warning("the result of item %s was not kept: %s. This is logged once", str(run), why)
 
-    async def store(self, run: Run, head: Sequence[Command[Any]], save: Save | None = None) -> Any:
+    async def store(self, run: Run, head: Command[Any], save: Save | None = None) -> Any:
         """Sends an acknowledgement or a save for as long as the rules say to wait. Then it sets `run.decided`, and raises.
 
         A lost lease is raised without a decision.
         """
         item, waiting, checkpoint = run.item, self._worker._waiting, bool(save and run.saving)
-        request = SplitRequest(item, head, save.results if save else run.output.commands())
+        pushes = save.results if save else run.output.commands()
+        command = _tracing.transaction([head, *pushes]) if pushes else head
         attempts = self._attempts[run] = _Attempts(1000 * (self._now() - run.started_at))
         try:
             while True:
-                command, pushes = request.command, request.pushes
                 if (refusal := None if checkpoint else waiting.refusal_ahead(item, pushes)) is None:
                     try:
-                        if not request.is_part:
-                            lazy = not (save or pushes) and self._worker._waits_for_no_acknowledgement()
-                            # A checkpoint does not use up its lease, so a second one would push again.
-                            return await insist(self._engine, command, run, repeatable=not (save and pushes), lazy=lazy)
-                        await insist(self._engine, command, run)
-                        request.part_stored()
-                        self._restart_pauses(run)
-                        continue
+                        lazy = not (save or pushes) and self._worker._waits_for_no_acknowledgement()
+                        # A checkpoint does not use up its lease, so a second one would push again.
+                        return await insist(self._engine, command, run, repeatable=not (save and pushes), lazy=lazy)
                     except RejectedError as error:
                         if is_lost(error):
                             raise
                         refusal = error
                 if run.lost:
                     raise run.lost
-                if request.split_at(refusal):
-                    continue
                 cause = _causes.of_refusal(refusal, command, pushes, checkpoint)
-                why = _causes.explained(refusal, pushes, checkpoint)
+                why = _causes.explained(refusal, checkpoint)
                 futile = cause is Cause.FULL_GROUP and self._full.holds_up_others(item.group)
                 _, decision = self._decide(run, cause, why, _rules.Wait(attempts.waited_millis, attempts.run_millis, futile))
                 if decision.action is not Action.WAIT:
@@ -211,11 +200,9 @@ class Settlement:
                 if attempts.untold:
                     self._tell_wait(run, attempts, why)
                 if not checkpoint:
-                    waiting.add(item, request, refusal, partial(self._restart_pauses, run))
+                    waiting.add(item, command, pushes, refusal, partial(self._restart_pauses, run))
                     self._worker._note_change()
-                request.ask_for_repairs(self._engine)
                 await self._pause(run, attempts, decision.delay)
-                request.rejoin()
         finally:
             del self._attempts[run]
 
@@ -311,7 +298,6 @@ class Settlement:
 
     async def _hand_over(self, run: Run) -> bool:
         """Returns whether the cluster has accepted the `handover`."""
-        await _last_pushes.send(self._engine, run, Job.HELD)
         try:
             await insist(self._engine, handover(run.item), run)
         except RejectedError as error:
@@ -322,7 +308,6 @@ class Settlement:
 
     async def _give_back(self, run: Run, build: Callable[..., Command[None]], reason: str) -> bool | None:
         """Settles the item, and returns whether it is known to be dead. Without the right, releases it and returns None."""
-        await _last_pushes.send(self._engine, run, Job.HELD)
         try:
             return await insist(self._engine, commands._telling_death(build(reason=reason)), run)
         except RejectedError as error:

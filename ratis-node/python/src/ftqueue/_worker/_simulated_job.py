@@ -17,7 +17,7 @@ from ..errors import JobInterrupted, PermanentFailureError
 from ..items import Lease
 from ..records import Progress
 from ._messages import Message, Reply, RunEnds, Save, Verdict
-from ._output import Added, Committed
+from ._output import Added
 from ._remembered import Memory
 from ._run import Policy, Run, run_of
 from ._work_item import WorkItem
@@ -67,7 +67,7 @@ class Faults:
 
 
 class _Recorded(WorkItem):
-    #: The options of pushes, by their encoded form. The runs of a job share it, since `once` repeats pushes from their bytes.
+    #: The options of pushes, by their encoded form.
     _options: dict[bytes, Mapping[str, Any]]
 
     def _add_push(self, command: commands.Command[Any], options: Mapping[str, Any]) -> Added:
@@ -90,9 +90,6 @@ class SimulatedJob:
         self._options: dict[bytes, Mapping[str, Any]] = {}
         self._calls: Memory = {}
         self._interrupted_at: set[object] = set()
-        #: The committed effects of this run and of the one before, by their serials.
-        self._unsent: dict[int, Committed] = {}
-        self._unreplayed: dict[int, Committed] = {}
         self._stopping = self._stopped = False
 
     def runs(self, blocking_task: object = None) -> Iterator[WorkItem]:
@@ -103,18 +100,14 @@ class SimulatedJob:
             item = replace(item, _run=Run(), _saved=dict(self._saved), **self._fields)
             item.deliveries += lost_acknowledgements
             run, item._options = run_of(item), self._options
-            run.policy = Policy(faults.twice or faults.after_each or bool(faults.names), False, blocking_task, self._calls)
+            run.policy = Policy(faults.twice or faults.after_each or bool(faults.names), self._store, blocking_task, self._calls)
             run.receive, self._stopping, self._stopped = self._receive, False, False
-            self._unreplayed, self._unsent = self._unsent, run.unsent
             yield item
-            if self._is_cancelled() or self._stopped:
-                self._push_committed()
             if self._is_cancelled():
                 return
             if self._stopped:
                 continue
             if lost_acknowledgements or not faults.twice:
-                self._push_committed(replayed=run.unsent)
                 self._push(run.output.commands())
                 self.output.result, self.output.checkpoints = run.output.whole.value, _checkpoints.values(self._saved)
                 return
@@ -128,15 +121,7 @@ class SimulatedJob:
             yield
         except BaseException as raised:
             if isinstance(raised, (AssertionError, KeyboardInterrupt)) or not (self._stopped or self._is_cancelled()):
-                self._push_committed()
                 raise
-
-    def _push_committed(self, replayed: Collection[int] = ()) -> None:
-        """A committed effect owes its pushes, however its run ends."""
-        for serial, each in (self._unreplayed | self._unsent).items():
-            if serial not in replayed and not _checkpoints.has_serial(self._saved, serial):
-                self._push(each.commands)
-                self._saved[_checkpoints.ONCE] = _checkpoints.with_serials(self._saved, [serial])
 
     def _receive(self, message: Message, reply: Reply) -> None:
         if isinstance(message, Progress):
@@ -149,7 +134,7 @@ class SimulatedJob:
             reply(self._save(message) if isinstance(message, Save) else self._stopping)
 
     def _save(self, save: Save) -> Verdict:
-        saved, faults = self._saved | save.values(self._saved), self._faults
+        saved, faults = self._saved | {save.name: save.value}, self._faults
         if excess := _checkpoints.excess(saved, len(self._body)):
             return PermanentFailureError(excess)
         self._saved = saved
@@ -161,6 +146,9 @@ class SimulatedJob:
             self._interrupted_at.add(place)
             self._stopping = True
         return self._stopping
+
+    def _store(self, command: Command[Any]) -> None:
+        self._push([command])
 
     def _push(self, results: Iterable[Command[Any]]) -> None:
         for each in results:

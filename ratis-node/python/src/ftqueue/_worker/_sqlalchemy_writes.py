@@ -9,7 +9,7 @@ from contextvars import ContextVar
 from typing import Any
 from weakref import WeakKeyDictionary, WeakSet, ref
 
-from . import _savepoints
+from . import _search_path
 from ._output import Scope
 from ._presence import warn_once
 from ._run import Run, current_run, inside_once
@@ -56,13 +56,7 @@ def watch() -> None:
     if "sqlalchemy" in sys.modules:
         with _lock:
             _listen("sqlalchemy", "Engine", begin=_connection_begins, after_cursor_execute=_executed)
-            _listen(
-                "sqlalchemy.orm",
-                "Session",
-                after_transaction_create=_begins,
-                after_attach=_used,
-                after_soft_rollback=lambda session, transaction: _savepoints.rolls_back(transaction),
-            )
+            _listen("sqlalchemy.orm", "Session", after_transaction_create=_used, after_attach=_used)
 
 
 def _listen(module: str, name: str, **listeners: object) -> None:
@@ -143,13 +137,6 @@ def _connection_begins(connection: Any) -> None:
         _begun_in_jobs.add(connection)
 
 
-def _begins(session: Any, transaction: Any) -> None:
-    # A session sends SAVEPOINT only with its next statement.
-    if transaction.nested:
-        _savepoints.begins(transaction)
-    _used(session, transaction)
-
-
 def _used(session: Any, detail: object) -> None:
     if (sessions := _sessions_in_once.get()) is not None:
         _follow_close(session, sessions)
@@ -158,7 +145,7 @@ def _used(session: Any, detail: object) -> None:
 
 
 def _executed(connection: Any, cursor: object, statement: str, parameters: object, context: object, many: bool) -> None:
-    _savepoints.follow(connection, statement)
+    _search_path.follow(statement)
     if (own := _of_once.get()) is not None and not _is_of(own, connection) and WRITE.match(statement):
         warn_once(
             "the function of once writes on another connection, so a retry can repeat that write; use the connection or"
@@ -166,5 +153,5 @@ def _executed(connection: Any, cursor: object, statement: str, parameters: objec
         )
     run = None if inside_once.get() else current_run()
     is_write = run and WRITE.match(statement) and not getattr(connection, "_is_autocommit_isolation", bool)()
-    if run and is_write and (run.policy.may_crash or connection in _begun_in_jobs):
+    if run and is_write and (not run.policy.store or connection in _begun_in_jobs):
         _note(run, connection)

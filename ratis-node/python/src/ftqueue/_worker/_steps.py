@@ -188,23 +188,18 @@ class Steps:
         if excess := _checkpoints.excess({name: value}):
             self._run.end_here(PermanentFailureError(excess))
         with self._output.lock:
-            entries = self._output.going_with(owners)
-            results, committed = commands_of(entries), [each.committed for each in entries if each.committed]
+            self._output.drop_rolled_back(of_all_threads=False)
+            # Any save takes what a step has left behind.
+            entries = [each for each in self._output.entries if each.owner.ended or each.owner in owners]
+            results = commands_of(entries)
             if results and (batch := overtaken_batch(results, commands_of(set(self._output.entries) - set(entries)))):
                 remedy = "open, fill and close a batch either all in steps, or all outside them"
                 raise PermanentFailureError(f"{name!r} would be stored before earlier calls for batch {batch!r}; {remedy}")
-            serials, owed = (
-                [each.serial for each in committed if each.serial and each.is_owed is kind] for kind in (False, True)
-            )
-            save = Save(name, value, results, serials, owed)
-            checkpoints = [commands._checkpoint(self._run.item, *each) for each in save.values(self._run.saved).items()]
             try:
-                # The worker sends owed ones ahead if they do not fit.
-                own = [each for each in entries if not (each.is_owed if self._run.policy.may_crash else each.committed)]
-                _tracing.fitting(checkpoints, commands_of(own))
+                _tracing.transaction([commands._checkpoint(self._run.item, name, value), *results])
             except ValueError as error:
                 raise ValueError(f"{name!r} has too many pushes: {error}; save more often") from None
-            stored = self._run.ask(save)
+            stored = self._run.ask(Save(name, value, results))
             self._output.remove(entries)
             return stored
 

@@ -19,7 +19,6 @@ from ..commands import Command, Queue
 from ..errors import MissingRight, QueueFull, Reason, RejectedError
 from ..items import Item
 from ._causes import is_of_one_group, refused_target
-from ._split import SplitRequest
 
 #: For each queue, the most jobs that wait for anything but space.
 MOST_JOBS = 100
@@ -91,14 +90,20 @@ class WaitingResults:
                 return target
         return None
 
-    def add(self, item: Item, split: SplitRequest, refusal: RejectedError, at_its_turn: Callable[[], None]) -> None:
+    def add(
+        self,
+        item: Item,
+        request: Command[Any],
+        pushes: Sequence[Command[Any]],
+        refusal: RejectedError,
+        at_its_turn: Callable[[], None],
+    ) -> None:
         """Notes each refusal after which the job waits. `at_its_turn` runs when the results before it have left."""
-        request, pushes = split.command, split.pushes
         source = self._sources.setdefault(self._source_of(item), _Source())
         if result := self._results.get(id(item)):
             source.add(result, -1)
         else:
-            size = len(item.body) + split.size
+            size = len(item.body) + len(request.encoded)
             result = self._results[id(item)] = _Result(next(self._numbers), self._source_of(item), size, at_its_turn=at_its_turn)
         targets = _targets_of(item, pushes)
         if (target := self._line_ahead(item, result.number, targets)) is None:

@@ -23,7 +23,8 @@ def _push(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", 
     def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
         """Pushes like `Client.push`, together with the enclosing step, the next checkpoint, or else the acknowledgement.
 
-        Raises ValueError if that would exceed 10,000 pushes or 1 MiB; the earlier ones stay.
+        Raises ValueError if that would exceed 10,000 pushes or 1 MiB; the earlier ones stay. A rollback of Django's `atomic()`
+        drops the push. Inside `once`, it is a row of the outbox in that transaction.
         """
         kwargs.update(item._run.inherited(kwargs))
         return item._add_push(_tracing.traced(item.attributes, build, *args, **kwargs), kwargs)
@@ -82,17 +83,15 @@ class WorkItem(Item):
         key: Key | None = None,
         *,
         keep: Duration = KEEP,
-        push_once: bool = False,
     ) -> Any:
         """Calls the function in a transaction that commits once for this job and name, and returns its value as read from JSON.
 
         A later run does not call it, but gets the stored value and result. Its pushes arrive once, whatever becomes of the job.
         `connection` is of DB-API or SQLAlchemy, and has no transaction open; if it is async, await the call. The function takes
-        that connection or no argument, and must not commit or roll back. Jobs with the same `key` share one effect, and each gets
-        its pushes unless `push_once` is set. The row stays for `keep` after the job has ended. Raises JobInterrupted after an
-        interrupt.
+        that connection or no argument, and must not commit or roll back. Jobs with the same `key` share one effect, with its
+        pushes. The row stays for `keep` after the job has ended. Raises JobInterrupted after an interrupt.
         """
-        return once(self._run, connection, name, function, key, keep, push_once)
+        return once(self._run, connection, name, function, key, keep)
 
     def checkpoint(self, name: str, value: object) -> Any:
         """Stores a JSON value for later deliveries, together with the pushes so far. In async code, await it.

@@ -13,6 +13,7 @@ from ._deaths import Reporter, log_death
 from ._deployment import DeploymentFaults
 from ._limits import backoff_seconds, timeout_seconds
 from ._once.known import Listing, given
+from ._once.relays import Relays
 from ._relaunch import Launch
 from ._run import Cluster
 from ._work_item import WorkItem
@@ -37,12 +38,10 @@ class Application:
     launch: Launch | None = None
     #: Our worker command has started the process, so it does nothing but run jobs.
     by_command: bool = False
-    #: Where the worker looks for the pushes that ended jobs owe.
+    #: Those for which the worker relays.
     databases: Listing = given
     #: Whether an idle worker leaves its take with the node. If the worker then freezes, that uses up a delivery.
     holds_takes: bool = True
-    #: Runs on the thread of that sweep.
-    each_minute: Callable[[], None] = lambda: None
     #: The worker notes its faults here, and a command chooses its exit code by them.
     faults: DeploymentFaults = field(default_factory=DeploymentFaults)
 
@@ -56,6 +55,7 @@ class WorkOptions:
 
     #: Set by whoever starts the work.
     cluster: Cluster | None = None
+    relays: Relays | None = None
 
     def __init__(
         self,

@@ -28,7 +28,7 @@ from ..client import Client
 from ..errors import Moved, PermanentFailureError, Reason, RejectedError
 from ..jobs import Job
 from ..records import Progress, QueuedItem
-from . import _outbox, _registry, _results, _values
+from . import _once, _outbox, _registry, _results, _values
 from ._commits import Hook, after_commits, in_transaction
 from ._options import Options
 from ._push_options import is_remembered, push_options
@@ -111,6 +111,7 @@ class Backend(BaseTaskBackend):
         return result
 
     def _row_committed(self, database: str, result: TaskResult, at: datetime.datetime) -> None:
+        _once.wake_relay(database)
         self._enqueued(result, at)
 
     def _push_after_commit(self, result: TaskResult, body: bytes, options: Mapping[str, Any], at: datetime.datetime) -> None:

@@ -25,7 +25,7 @@ from .._worker import _deaths, _event_loop
 from .._worker._run import run_of
 from .._worker._work_item import WorkItem
 from ..errors import PermanentFailureError, WorkerFaultError
-from . import _errors, _once, _registry, _results, _values
+from . import _errors, _registry, _results, _values
 from ._backend import Backend
 from ._limits import limits_of
 
@@ -49,7 +49,6 @@ class Handler:
             raise UnknownTaskError(call.task)
         _registry.require_fit(task, call)
         with self._as_in_a_request():
-            _once.adopt(run_of(item))
             try:
                 self._run(self._result_of(task, call, item), call, item)
             except (PermanentFailureError, WorkerFaultError):

@@ -1,4 +1,4 @@
-"""Sweeps, and deletes the rows of jobs that ended long ago. Only a call of `once` has a connection, so such calls do that."""
+"""Deletes the rows of jobs that ended long ago. Only a call of `once` has a connection, so such calls do that."""
 
 import logging
 import math
@@ -8,17 +8,17 @@ from collections import deque
 from collections.abc import Iterable
 from concurrent.futures import Future
 from urllib.parse import unquote_plus
+from weakref import WeakKeyDictionary
 
 from ... import commands
 from ..._connection._failures import describe
 from ...errors import Moved, Reason, RejectedError
 from ...records import QueuedItem
-from .._run import Cluster
-from .database import Database
+from .._run import Cluster, Run
+from . import stored
+from .database import Database, blocking
 from .dialects import MYSQL
-from .owed import blocking
-from .row import CHECKS_PER_KEEP, Change, change_rows, lines_of
-from .sweep import Sweep
+from .row import CHECKS_PER_KEEP, CLUSTER, Change, change_rows, lines_of
 
 _ROUND_ROWS = 500
 #: A row needs two rounds, so this keeps up on each of several databases. The timer alone could favour one of them.
@@ -40,30 +40,45 @@ class Cleanup:
     def __init__(self) -> None:
         self._ran_at = self._warned_at = -math.inf
         # Forked processes would all repeat the numbers of a generator with a state.
-        self._random, self.sweep = random.SystemRandom(), Sweep()
+        self._random = random.SystemRandom()
+        #: The id of each cluster, with the `lease_from` of the run that has read it.
+        self._set_ids: WeakKeyDictionary[Cluster, tuple[int, int]] = WeakKeyDictionary()
 
-    async def run_if_due(self, database: Database, cluster: Cluster, keep_millis: int) -> None:
+    async def set_id_of(self, run: Run, suspends: bool) -> int:
+        """Returns the number that tells the run's cluster, also after a restore, from all others."""
+        assert run.cluster
+        if not (known := self._set_ids.get(run.cluster)) or known[1] != run.lease_from:
+            known = self._set_ids[run.cluster] = await blocking(suspends, stored.read_set_id, run.cluster), run.lease_from
+        return known[0]
+
+    async def run_if_due(self, database: Database, cluster: Cluster, set_id: int, keep_millis: int) -> None:
         """Logs a failure, and does not raise it."""
         pause = min(max(keep_millis / 1000 / CHECKS_PER_KEEP, 1), 60)
         if time.monotonic() < self._ran_at + pause and self._random.randrange(_CALLS_PER_ROUND):
             return
         self._ran_at = time.monotonic()
         try:
-            if await self.sweep.run(database, cluster, int(pause * 500)) | await self.run(database, cluster):
+            deadline = time.monotonic() + _ASKING_SECONDS
+            await stored.sweep(database, cluster, set_id, lambda: time.monotonic() < deadline)
+            if await self.run(database, cluster, set_id):
                 self._ran_at = -math.inf
         except Exception as error:
             self._warn(describe(error))
 
-    async def run(self, database: Database, cluster: Cluster) -> bool:
+    async def run(self, database: Database, cluster: Cluster, set_id: int) -> bool:
         """Does one round, and returns whether the next should follow at once. It holds no lock while it asks the cluster."""
         clock, table = database.dialect.now, database.dialect.by_key
+        own = f"{CLUSTER}{set_id} "
+        due = f"check_at_ms <= {clock} AND (jobs LIKE ? OR jobs NOT LIKE ?) ORDER BY check_at_ms LIMIT {_ROUND_ROWS}"
         async with database.transaction():
-            due = f"check_at_ms <= {clock} ORDER BY check_at_ms LIMIT {_ROUND_ROWS}"
-            rows = (await database.execute(f"SELECT job_key, name, jobs, ended, {clock} FROM ftq_once WHERE {due}")).rows
+            sql = f"SELECT job_key, name, jobs, ended, {clock} FROM ftq_once WHERE {due}"
+            rows = (await database.execute(sql, f"%{own}%", f"%{CLUSTER}%")).rows
         if not rows:
             return False
         jobs = dict.fromkeys(line for row in rows for line in lines_of(row[2]))
-        over = await blocking(database.is_async, self._ask, cluster, jobs)
+        # The jobs of another cluster may still run.
+        over = {line: line.startswith(own) for line in jobs if line.startswith(CLUSTER)}
+        over |= await blocking(database.is_async, self._ask, cluster, [line for line in jobs if line not in over])
         now = int(rows[0][4])
         changes = []
         for key, name, lines, ended, _ in rows:

@@ -1,15 +1,17 @@
 """What `once` needs of a connection, whichever library it is from."""
 
+import asyncio
 import inspect
 import logging
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AbstractContextManager, asynccontextmanager, nullcontext
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
-from ..._outbox.drivers import listening
+from ..._outbox.drivers import is_a, listening
 from .dialects import POSTGRESQL, Dialect
-from .sources import Source
+
+T = TypeVar("T")
 
 log = logging.getLogger("ftqueue")
 
@@ -26,10 +28,13 @@ class Database(ABC):
 
     #: Empty for the table that the connection finds by itself.
     schema = ""
-    #: Set by a framework that knows its databases.
-    source: Source | None = None
-    #: Its library calls the application's hooks only when the commit has succeeded.
-    hooks_follow_commit = False
+    #: How to get a relay for it.
+    remedy = (
+        "call ftqueue.add_once_database(engine_or_connect_function) before the worker starts, and grant the rights that its"
+        " relay asks for"
+    )
+    #: The Connection or AsyncConnection of SQLAlchemy that has the transaction.
+    core: Any = None
 
     def __init__(self, connection: Any, dialect: Dialect, is_async: bool = False) -> None:
         self.connection, self.dialect, self.is_async = connection, dialect, is_async
@@ -64,6 +69,18 @@ class Database(ABC):
         """Tells whether the library has ended the transaction, as an ORM does at an exception."""
         return False
 
+    def is_before_commit(self) -> bool:
+        """Tells whether a hook that runs during `_commit` can still write in the transaction."""
+        return False
+
+    async def for_rows(self) -> "Database":
+        """Returns where a push writes its row. Raises RuntimeError if a statement would disturb one that still runs."""
+        driver = await self._driver()
+        streams = is_a(driver, "pymysql.Connection") and driver._result and driver._result.unbuffered_active
+        if streams or (is_a(driver, "psycopg.Connection") and driver.lock.locked()):
+            raise RuntimeError("a push in once needs its connection, which is streaming rows; push when the statement has ended")
+        return self
+
     async def flush(self) -> None:  # noqa: B027
         """Writes what the library has held back while the function ran."""
 
@@ -93,6 +110,11 @@ class Database(ABC):
         # A cancelled wait for the standby has no code of its own. Any other warning costs one delivery, and no second effect.
         if warnings:
             raise RuntimeError(f"the synchronous standby may lack this commit, so the job must run again: {warnings[0]}")
+
+
+async def blocking(suspends: bool, call: Callable[..., T], *arguments: Any) -> T:
+    """Makes a call that waits for the cluster."""
+    return await asyncio.to_thread(call, *arguments) if suspends else call(*arguments)
 
 
 async def resolved(result: Any) -> Any:

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from ..._connection._failures import MisuseError
 from ..._outbox.drivers import DURABLY, has_code
+from ..._outbox.tables import SERVER
 
 _MOST_CAUSES = 20
 
@@ -17,10 +18,8 @@ class Dialect:
     #: The database's time, in milliseconds since 1970.
     now: str
     #: The end of an INSERT of the values `{}`. It waits for a transaction with the same key, and counts 1 only for a new row.
-    #: PostgreSQL returns a row instead, which ends with the schema of the table and the search path.
+    #: PostgreSQL returns a row instead, which ends with the schema of the table, the search path and the place.
     insert: str
-    #: A query whose first row tells this database from others.
-    identity: str
     #: A true condition that makes the commit of its transaction synchronous, and lets its warnings reach the client.
     durably: str = "TRUE"
     #: The table, for a statement that must lock only the rows that it names.
@@ -38,8 +37,7 @@ POSTGRESQL = Dialect(
     " ON CONFLICT DO NOTHING"
     " RETURNING CASE current_setting('lock_timeout') WHEN '3001ms' THEN set_config('lock_timeout', '0', true) END,"
     " (pg_identify_object_as_address('pg_class'::regclass, to_regclass('ftq_once'), 0)).object_names[1],"
-    " current_setting('search_path')",
-    "SELECT current_database(), current_schema(), pg_postmaster_start_time()",
+    f" current_setting('search_path'), concat_ws(' ', current_database(), current_user, {SERVER})",
     DURABLY,
 )
 MYSQL = Dialect(
@@ -47,14 +45,12 @@ MYSQL = Dialect(
     "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000)",
     # With the shared locks of INSERT IGNORE, two later runs would deadlock.
     "VALUES ({}) ON DUPLICATE KEY UPDATE check_at_ms = check_at_ms + 1",
-    "SELECT DATABASE(), @@hostname, @@port",
     by_key="ftq_once FORCE INDEX (PRIMARY)",
 )
 SQLITE = Dialect(
     "sqlite",
     "CAST((julianday('now') - 2440587.5) * 86400000 AS INTEGER)",
     "VALUES ({}) ON CONFLICT DO NOTHING",
-    "PRAGMA database_list",
     skip_locked="",
 )
 
@@ -78,11 +74,6 @@ def is_out_of_reach(error: BaseException) -> bool:
 def is_contention(error: BaseException) -> bool:
     """Tells whether it is a timeout, a deadlock or a failure to serialize."""
     return has_code(error, "55P03", "40P01", "40001", "57014", 1205, 1213, 1020, 1969, "database is locked")
-
-
-def is_outdated(error: BaseException) -> bool:
-    """Tells whether another transaction has changed a row since this one began. A new transaction need not wait."""
-    return has_code(error, "40001", 1020)
 
 
 def is_read_only(error: BaseException) -> bool:

@@ -186,6 +186,9 @@ class _SqlAlchemy(Database):
     async def is_in_transaction(self) -> bool:
         return bool(self.connection.in_transaction())
 
+    def is_before_commit(self) -> bool:
+        return bool(self.core.in_transaction())
+
     def has_rolled_back(self) -> bool:
         return not self.connection.in_transaction()
 
@@ -204,7 +207,8 @@ class _SqlAlchemy(Database):
 
     async def _begin(self) -> None:
         await resolved(self.connection.begin())
-        pooled = _pooled(await self._core())
+        self.core = await self._core()
+        pooled = _pooled(self.core)
         driver, autocommit = pooled.driver_connection, getattr(pooled.dbapi_connection, "autocommit", None) is True
         if self.dialect is SQLITE:
             # An event handler of the application may have sent BEGIN.
@@ -227,6 +231,12 @@ class _Session(_SqlAlchemy):
     def commits_later(self) -> bool:
         bind = self.connection.get_bind()
         return not is_engine(bind) and bool(bind.in_transaction())
+
+    async def for_rows(self) -> Database:
+        # A session refuses statements while it commits, or sets a savepoint.
+        if not self.connection.is_active and self.is_before_commit():
+            return await _SqlAlchemy(self.core, self.dialect, self.is_async).for_rows()
+        return await super().for_rows()
 
     async def flush(self) -> None:
         await resolved(self.connection.flush())

@@ -16,6 +16,8 @@ from .dialects import MYSQL, POSTGRESQL
 
 #: A row whose job has not ended is checked so many times within its `keep_ms`.
 CHECKS_PER_KEEP = 24
+#: Begins a line of the column `jobs` that has the id of a cluster in place of a time. To 0.9.0, that is a job which is gone.
+CLUSTER = "2147483647-0@"
 
 _MOST_JOBS = _CHANGED_AT_ONCE = 100
 _BY_KEY = "WHERE job_key = ? AND name = ?"
@@ -35,7 +37,8 @@ _SWITCHED = (
 _REPLACE_OLD_COPY = (
     "ON CONFLICT (job_key, name) DO UPDATE SET jobs = excluded.jobs, keep_ms = excluded.keep_ms,"
     " check_at_ms = excluded.check_at_ms, outcome = excluded.outcome, ended = FALSE, runs = 0"
-    f" WHERE strpos(ftq_once.jobs, excluded.jobs) = 0 AND {POSTGRESQL.now} >= ftq_once.check_at_ms + CASE"
+    f" WHERE strpos(ftq_once.jobs, split_part(excluded.jobs, chr(10), 1)) = 0"
+    f" AND {POSTGRESQL.now} >= ftq_once.check_at_ms + CASE"
     " WHEN ftq_once.ended THEN 0 WHEN ftq_once.runs = 0 OR ftq_once.keep_ms = 0 THEN ftq_once.keep_ms END"
 )
 
@@ -51,15 +54,17 @@ class RowGoneError(Exception):
 
 
 class Row:
-    """`job` is the line of the column `jobs` that names the running job; empty if that is unknown."""
+    """`job` has the lines of the column `jobs` that name the running job and its cluster; none if that is unknown."""
 
-    def __init__(self, database: Database, key: str, name: str, job: str, keep_millis: int) -> None:
-        self._database, self._job, self._keep_millis = database, job, keep_millis
+    def __init__(self, database: Database, key: str, name: str, job: Sequence[str], keep_millis: int) -> None:
+        self._database, self._job, self._keep_millis = database, "\n".join(job), keep_millis
         self._check_at = f"{database.dialect.now} + {keep_millis // CHECKS_PER_KEEP}"
         self.identity = key, name
         #: The table that has the row. The function may switch the connection to another.
         self.table = database
         self.switches, self._search_path = Switches(), ""
+        #: Tells the database and its search path from others, if the INSERT has returned them.
+        self.place: object = None
         #: The function has ended in another schema.
         self.has_switched = False
         # MySQL would put '?' for each character that the connection's character set lacks.
@@ -72,16 +77,10 @@ class Row:
         with explaining_missing_table():
             answer = await self._database.execute(sql, *self._key, self._job)
         if answer.rows:
-            _, schema, self._search_path = answer.rows[0]
+            _, schema, self._search_path, database = answer.rows[0]
+            self.place = database, self._search_path
             self.table = schemas.within(self._database, schema)
         return answer.changed == 1 or bool(answer.rows)
-
-    async def insert_beside(self, key: str, name: str, outcome: bytes, check_after_millis: int) -> None:
-        """Adds a complete row for the same job. Its key and name are ASCII."""
-        mark, value = self._binary(outcome)
-        values = f"?, ?, ?, {mark}, {self._keep_millis}, {check_after_millis} + {self._database.dialect.now}"
-        sql = f"INSERT INTO ftq_once (job_key, name, jobs, outcome, keep_ms, check_at_ms) VALUES ({values})"
-        await self.table.execute(sql, key, name, self._job, value)
 
     def _binary(self, data: bytes) -> tuple[str, object]:
         return ("UNHEX(?)", data.hex()) if self._database.dialect is MYSQL else ("?", data)
@@ -178,10 +177,10 @@ class Row:
         if not (await execute(f"UPDATE ftq_once SET {changes} {_BY_KEY}", *self._key)).changed:
             raise RowGoneError
         outcome, jobs = (await execute(f"SELECT outcome, jobs FROM ftq_once {_BY_KEY}", *self._key)).rows[0]
-        if self._job not in (lines := lines_of(jobs)) and self._job:
-            if len(lines) >= _MOST_JOBS:
-                del lines[1]
-            await execute(f"UPDATE ftq_once SET jobs = ? {_BY_KEY}", "\n".join([*lines, self._job]), *self._key)
+        if (lines := list(dict.fromkeys(lines_of(jobs) + lines_of(self._job)))) != lines_of(jobs):
+            if len(lines) > _MOST_JOBS and (later := [each for each in lines[1:] if not each.startswith(CLUSTER)]):
+                lines.remove(later[0])
+            await execute(f"UPDATE ftq_once SET jobs = ? {_BY_KEY}", "\n".join(lines), *self._key)
         return None if outcome is None else bytes(outcome), text_of(jobs).startswith(self._job.partition(" ")[0] + " ")
 
 

@@ -14,7 +14,6 @@ _WITH_TABLE = {
     POSTGRESQL: "SELECT schemaname FROM pg_tables WHERE tablename = 'ftq_once'",
     MYSQL: "SELECT table_schema FROM information_schema.tables WHERE table_name = 'ftq_once'",
 }
-_DEFAULT_PATH = "SELECT replace(reset_val, '$user', current_user) FROM pg_settings WHERE name = 'search_path'"
 
 
 def matches(schema: str, patterns: Collection[str]) -> bool:
@@ -60,14 +59,3 @@ async def with_row(database: Database, schemas: Sequence[str], condition: str, p
         except Exception:  # The visit to each schema reports its own failure.
             found += some
     return found
-
-
-async def chosen(database: Database, configured: str | None) -> str:
-    """Returns the schema of a row's `table` if the session has switched to it, else "". `configured` is the URL's database."""
-    if database.dialect is POSTGRESQL:
-        path = (await database.execute(_DEFAULT_PATH)).rows[0][0]
-        return "" if database.schema in [each.strip(' "') for each in path.split(",")] else database.schema
-    if database.dialect is MYSQL and configured:
-        schema = text_of((await database.execute("SELECT DATABASE()")).rows[0][0])
-        return "" if schema == configured else schema
-    return ""

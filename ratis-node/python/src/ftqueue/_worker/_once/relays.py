@@ -1,0 +1,182 @@
+"""What a worker does for the databases that it knows: it runs a relay for each, and looks for the rows of earlier releases."""
+
+import asyncio
+import os
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import Future, wait
+from contextlib import suppress
+from functools import partial
+from typing import Any, NamedTuple
+from weakref import WeakKeyDictionary
+
+from ..._outbox import relay, tables
+from ..._outbox.drivers import text_of
+from ..._outbox.tables import Outbox
+from ...errors import WorkerFaultError
+from .._run import Cluster, Run
+from . import stored
+from .database import Database, blocking
+from .known import Listing
+from .sources import Source
+
+#: A call trusts an earlier one's answer to "does a relay serve this database?" for so long.
+_SERVED_SECONDS = 10
+_POLL_SECONDS, _PATIENT_SECONDS, _SWEEP_SECONDS = 0.01, 5.0, 60.0
+
+#: Those of this process that are entered.
+_running: list["Relays"] = []
+#: By the place of a database: its outbox, and until when that counts as served.
+_served: WeakKeyDictionary[Cluster, dict[object, tuple[Outbox, float]]] = WeakKeyDictionary()
+os.register_at_fork(after_in_child=_running.clear)
+
+
+class Wake(NamedTuple):
+    """Tells the worker of a handler process that rows have committed in this outbox, or in the source with this label."""
+
+    target: Outbox | str
+
+
+class Relays:
+    """Has no thread until it knows a database. Thread-safe."""
+
+    def __init__(self, listing: Listing, cluster: Cluster | None) -> None:
+        self._listing, self._cluster = listing, cluster
+        self._relays: dict[Source, relay.Relay] = {}
+        self._sweeps: dict[Source, Future[None]] = {}
+        self._lock, self._ends = threading.Lock(), threading.Event()
+        self._has_left = False
+
+    def __enter__(self) -> "Relays":
+        _running.append(self)
+        self.start_new()
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self._has_left = True
+        self._stop()
+        with suppress(ValueError):  # This is a fork.
+            _running.remove(self)
+
+    def start_new(self) -> None:
+        """Does not block."""
+        with self._lock:
+            for source in self._listing() if not self._ends.is_set() else ():
+                if self._cluster and source not in self._relays and (opener := source.opener()):
+                    self._relays[source] = relay.Relay(opener, self._cluster, source.label)
+                    self._relays[source].start()
+                    self._sweeps[source] = in_thread("ftqueue-sweep", partial(self._sweep, source))
+
+    def _sweep(self, source: Source) -> None:
+        assert self._cluster
+        is_last = False
+        while not self._has_left:
+            stored.sweep_source(self._cluster, source, lambda: not self._has_left)
+            if is_last:
+                return
+            is_last = self._ends.wait(_SWEEP_SECONDS)
+            self.start_new()
+
+    async def move_rows(self) -> bool:
+        """Waits for a bounded time until the committed rows are jobs. Returns False if there is no relay."""
+        flushes = [in_thread("ftqueue-flush", partial(_flush, each)) for each in self._relays.copy().values()]
+        await _wait_in_task(flushes)
+        return bool(flushes)
+
+    def finish(self) -> None:
+        """Blocks for a bounded time, while the relays move the last rows."""
+        wait(self._stop(), relay.DRAIN_SECONDS)
+
+    async def finish_in_task(self) -> None:
+        """As `finish`. It needs no thread of the loop's pool, which stuck handlers may have filled."""
+        await _wait_in_task(self._stop())
+
+    def _stop(self) -> list[Future[None]]:
+        with self._lock:
+            self._ends.set()
+            # A database that has never answered delays no end.
+            sweeps = [self._sweeps[source] for source, each in self._relays.items() if each.outbox or each.failure]
+            return [*sweeps, *(each.stop() for each in self._relays.values())]
+
+
+def _flush(own: relay.Relay) -> None:
+    own.await_start()
+    with suppress(Exception):  # Its thread reports a failure.
+        if own.outbox:
+            own.flush()
+
+
+async def _wait_in_task(futures: list[Future[None]]) -> None:
+    if futures:
+        await asyncio.wait(list(map(asyncio.wrap_future, futures)), timeout=relay.DRAIN_SECONDS)
+
+
+def in_thread(name: str, work: Callable[[], Any]) -> Future[Any]:
+    """Runs work that may hang, and so must not keep the program alive."""
+
+    def run() -> None:
+        try:
+            ended.set_result(work())
+        except Exception as error:
+            ended.set_exception(error)
+
+    ended: Future[Any] = Future()
+    ended.set_running_or_notify_cancel()
+    threading.Thread(target=run, name=name, daemon=True).start()
+    return ended
+
+
+def wake(run: Run | None, target: Outbox | str) -> None:
+    """Is called after a commit with rows. Does not block."""
+    for running in _running.copy():
+        for source, each in running._relays.copy().items():
+            if target in (source.label, each.outbox):
+                each.wake()
+    if run and (tell := run.tell):
+        with suppress(OSError):  # The worker is gone.
+            tell(Wake(target))
+
+
+def relayed(found: Outbox, patiently: bool) -> tuple[Outbox, bool]:
+    """Returns the outbox for a connection that has found this one, and whether this process serves it. Blocks.
+
+    A relay may still be connecting, or may have looked before the tables were created. Only a patient call waits for that.
+    """
+    for running in _running.copy():
+        running.start_new()
+        late = [each for each in running._relays.copy().values() if patiently and not each.outbox]
+        flushes, deadline = {each: in_thread("ftqueue-flush", each.flush) for each in late}, time.monotonic() + _PATIENT_SECONDS
+        # On SQLite, the end of a flush waits for the caller's transaction.
+        while time.monotonic() < deadline and any(not each.outbox and not flush.done() for each, flush in flushes.items()):
+            time.sleep(_POLL_SECONDS)
+    return (outbox := relay.resolved(found)), relay.is_relayed_here(outbox)
+
+
+async def outbox_of(run: Run, database: Database, place: object) -> Outbox:
+    """Is called inside a transaction. Raises WorkerFaultError unless a relay is known to serve its database."""
+    assert run.cluster
+    served, kind = _served.setdefault(run.cluster, {}), database.dialect.kind
+
+    async def find() -> Outbox:
+        return Outbox.of(kind, (await database.execute(tables.locating(kind))).rows[0])
+
+    place = place or await find()
+    if (known := served.get(place)) and time.monotonic() < known[1]:
+        return known[0]
+    found = place if isinstance(place, Outbox) else await find()
+    for patiently in (False, True):
+        outbox, is_served = await blocking(database.is_async, relayed, found, patiently)
+        if not is_served and run.relayed_by_worker:
+            outbox, is_served = await blocking(database.is_async, run.relayed_by_worker, found, patiently)
+        for (label,) in (await database.execute(outbox.checkpoint_query)).rows if outbox.schema and not is_served else ():
+            is_served = await blocking(database.is_async, relay.is_running, run.cluster, text_of(label))
+        if is_served:
+            served[place] = outbox, time.monotonic() + _SERVED_SECONDS
+            return outbox
+    if not outbox.schema:
+        raise WorkerFaultError(
+            "the database lacks the table ftq_outbox, which a push in once needs; create it with 'ftq outbox create-tables',"
+            " ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
+        )
+    raise WorkerFaultError(f"no relay is known to serve the outbox of this database, so once cannot push; {database.remedy}")
