@@ -1,10 +1,10 @@
-"""Settings for a demonstration on one machine. The database is that of the relay: FTQ_DATABASE_URL."""
+"""Settings for a demonstration on one machine. FTQ_DATABASE_URL names the database."""
 
 import os
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 INSTALLED_APPS = ["shop", "ftqueue.django"]
-TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "OPTIONS": {"OUTBOX": True}}}
+TASKS = {"default": {"BACKEND": "ftqueue.django.Backend"}}
 
 _url = urlsplit(os.environ.get("FTQ_DATABASE_URL", ""))
 if not _url.hostname:
@@ -17,7 +17,7 @@ DATABASES = {
         "NAME": _url.path[1:],
         "USER": unquote(_url.username or ""),
         "PASSWORD": unquote(_url.password or ""),
-        # Such as sslmode. The driver refuses a key that it does not know; the one that is left out is for the relay alone.
+        # Such as sslmode. The driver refuses a key that it does not know; the one that is left out is for ftq alone.
         "OPTIONS": {key.replace("-", "_"): value for key, value in parse_qsl(_url.query) if key != "allowPublicKeyRetrieval"},
         "CONN_MAX_AGE": 60,
         "CONN_HEALTH_CHECKS": True,

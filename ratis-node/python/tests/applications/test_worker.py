@@ -51,6 +51,26 @@ def fails(name):
     note(user.get())
     raise KeyError
 """
+IN_ONCE = """
+import sqlite3
+connect = functools.partial(sqlite3.connect, "database")
+ftqueue.create_once_table(connect())
+ftqueue.add_once_database(connect)
+mail = tasks.task(name="mail", queue=f"{QUEUE}-mail")(lambda: None)
+report = tasks.task(name="report", queue=f"{QUEUE}-mail")(lambda: note(ftqueue.current_item().attributes["done"]))
+
+@task(name="credit")
+def credit():
+    item = ftqueue.current_item()
+
+    def book():
+        with report.after_batch(QUEUE) as batch:
+            mail.using(batch=batch).enqueue()
+        return 1 // (item.deliveries > 1)
+
+    item.once(connect(), "book", book)
+    return 1 // (item.deliveries == 3)
+"""
 LIMITS = """
 @task(timeout=0.1, max_deliveries=2)
 async def hangs():
@@ -104,6 +124,13 @@ class WorkerTest(WithProject):
             self.assertEqual(self.notes(), expected[mode], log)
             self.assertEqual(log.count(" ERROR "), 1, log)
             self.assertRegex(log, r"(?s)ERROR.*task 'shop.fails'.*in fails\n")
+
+    def test_a_task_and_its_batch_commit_with_once_and_the_worker_relays_them(self):
+        for mode in self.in_modes("", "--processes 1"):
+            self.write("shop.py", START, IN_ONCE)
+            self.push("credit")
+            log = self.work(f"--count 5 {mode}")
+            self.assertEqual((self.notes(), self.client.details(f"{self.queue}-mail").pushed), ([["1"]], 2), log)
 
     def test_async_jobs_run_together_also_in_threads_of_the_loop_and_after_an_exit_in_it(self):
         source = """

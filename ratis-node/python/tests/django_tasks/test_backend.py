@@ -43,6 +43,12 @@ def work(*flags):
     call_command("ftqueue_worker", *(flags or ["--until-empty"]), "--backoff", "1ms", verbosity=0)
 
 
+def sql(statement, alias="default"):
+    with connections[alias].cursor() as cursor:
+        cursor.execute(statement)
+        return cursor.fetchall() if cursor.description else []
+
+
 def finished(result):
     eventually(lambda: result.refresh() or result.is_finished)
     return result
@@ -63,6 +69,8 @@ class WithQueues(unittest.TestCase):
         for queue in self.client.queues():
             if not queue.label.startswith("ftq."):
                 self.client.destroy(queue.id)
+        for alias in connections:
+            self.addCleanup(sql, "DELETE FROM ftq_outbox", alias)
 
     def bodies(self):
         self.client.create("default")
@@ -225,33 +233,30 @@ class BackendTest(WithQueues):
 
 class OutboxTest(WithQueues):
     def test_the_migration_has_the_statements_of_ftq(self):
-        for name in ("postgresql", "mysql"):
+        for name in ("postgresql", "mysql", "sqlite"):
             printed = subprocess.check_output([os.environ["FTQ"], "outbox", "schema", name], text=True)
             printed = printed.partition("CREATE TABLE IF NOT EXISTS ftq_once")[0]
             self.assertEqual((";".join(tables.statements(name)) + ";").split(), re.sub(r"(?m)^\s*--.*", "", printed).split())
 
     def test_a_task_commits_with_the_data(self):
         self.client.create("default")
-        for backend, database, url in (("postgresql", "default", "POSTGRES_URL"), ("mysql", "mysql", "MYSQL_URL")):
+        for backend, database in (("postgresql", "default"), ("mysql", "mysql")):
             task, due = add.using(backend=backend), (timezone.now() + timedelta(hours=1)).replace(microsecond=0)
-            with self.subTest(backend), connections[database].cursor() as cursor:
+            with self.subTest(backend):
                 with suppress(KeyError), transaction.atomic(using=database):
                     task.enqueue("rolled back")
                     raise KeyError
                 with transaction.atomic(using=database):
                     result = using(task, group="ü", unique="k").using(run_after=due).enqueue("😀\0'%s\\")
-                    cursor.execute("SELECT count(*) FROM ftq_outbox")
-                    self.assertEqual((cursor.fetchone()[0], result.enqueued_at), (1, None))
+                    self.assertEqual((len(sql("SELECT id FROM ftq_outbox", database)), result.enqueued_at), (1, None))
                 self.assertIsNotNone(result.enqueued_at)
                 using(task, unique="k").enqueue("a duplicate")
                 task.enqueue("outside a transaction")
-                with running(os.environ["FTQ"], "outbox", "relay", "--database", os.environ[url]):
-                    eventually(lambda: len(self.bodies()) == 2)
+                eventually(lambda: work("--queue", "urgent", "--until-empty") or len(self.bodies()) == 2)
                 self.assertCountEqual(self.bodies(), [["😀\0'%s\\"], ["outside a transaction"]])
                 (item,) = self.client.items("default", state="delayed")
                 self.assertEqual((item.group, json.loads(item.body)["id"]), ("ü", result.id))
                 self.assertLess(abs(item.due_at - due), timedelta(minutes=1))
-                cursor.execute("DELETE FROM ftq_outbox")
                 self.client.purge("default")
 
 

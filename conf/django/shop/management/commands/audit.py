@@ -32,6 +32,6 @@ class Command(BaseCommand):
         cents = Account.objects.get().balance
         self.stdout.write(f"{orders} orders, {jobs} jobs, {receipts} receipts, {cents} cents")
         if waiting:
-            raise CommandError(f"{waiting} jobs still wait; check that the relay and the worker run")
+            raise CommandError(f"{waiting} jobs still wait; check that the worker runs")
         if (jobs, receipts, cents) != (2 * orders, orders, orders * PRICE_CENTS):
             raise CommandError("these numbers differ from those of the orders; they fit only with a new queue and database")

@@ -5,6 +5,7 @@ import os
 import socket
 import sys
 from argparse import ArgumentParser
+from functools import partial
 from typing import Any
 
 from django.conf import settings
@@ -64,7 +65,8 @@ class Command(BaseCommand):
         pid = self._launch.worker_pid if self._launch else os.getpid()
         handler = Handler(backend, flags["name"] or f"{socket.gethostname()}:{pid}", hooks)
         tasks = [Definition(each.module_path, each.queue_name, each.func, limits_of(each)) for each in _registry.tasks()]
-        worker = TaskWorker(backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death, _once.databases)
+        databases = partial(_once.databases, backend.settings.uses)
+        worker = TaskWorker(backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death, databases)
         try:
             _once.named_schemas()
         except TypeError as error:

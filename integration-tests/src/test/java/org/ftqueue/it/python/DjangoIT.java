@@ -39,11 +39,10 @@ class DjangoIT {
     private static final int ORDERS = sized(500, 5_000);
     private static final int KILLS = Victim.values().length * sized(1, 2);
 
-    /** The first three are in the order in which the page starts them. */
+    /** The first two are in the order in which the page starts them. */
     private enum Victim {
         SITE,
         WORKER,
-        RELAY,
         DATABASE,
         LEADER
     }
@@ -70,7 +69,7 @@ class DjangoIT {
 
             assertThat(shell.run(PYTHON
                             + " -B -m unittest tests.django_tasks.test_backend tests.django_tasks.test_released"
-                            + " tests.django_tasks.test_traces"))
+                            + " tests.django_tasks.test_enqueue tests.django_tasks.test_traces"))
                     .endsWith("\nOK\n")
                     .doesNotContain("Ran 0 tests");
         }
@@ -125,7 +124,7 @@ class DjangoIT {
                         "killing %s at %d orders and %d receipts%n",
                         victim, count(database, "shop_order"), count(database, "shop_receipt"));
                 switch (victim) {
-                    case SITE, WORKER, RELAY -> {
+                    case SITE, WORKER -> {
                         ShellSession.kill(programs[victim.ordinal()]);
                         programs[victim.ordinal()] = shell.start(commands.get(victim.ordinal()));
                     }

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A task of Django imports 100,000 rows through deployments and crashes, and never finishes without its checkpoints. */
 class DjangoImportIT {
-    /** Without the outbox, so that the checkpoints carry the tasks that the job enqueues. */
     private static final String SETTINGS = """
             TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "QUEUES": []}}
             """;
