@@ -3,7 +3,6 @@ package org.ftqueue.outbox;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -19,9 +18,9 @@ final class WorkerRelays {
     private final FtqClient client;
 
     // A proxy of a DataSource may have no hash code. Both are guarded by this.
-    private final Map<DataSource, OutboxRelay> running = new IdentityHashMap<>();
+    private final IdentityHashMap<DataSource, OutboxRelay> running = new IdentityHashMap<>();
     /** They are never started, and only write rows and look for another relay. */
-    private final Map<DataSource, OutboxRelay> unnamed = new IdentityHashMap<>();
+    private final IdentityHashMap<DataSource, OutboxRelay> unnamed = new IdentityHashMap<>();
 
     private WorkerRelays(JobStates cluster) {
         this.client = RelayAccess.clientOf(cluster);
