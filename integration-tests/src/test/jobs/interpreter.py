@@ -1,6 +1,6 @@
 """Runs the programs of GeneratedJobsIT on Python's worker. Statement.java has their language, and Interpreter.java the orders.
 
-The argument is the SQLite file. A run is named by the address at which it reaches the node.
+The argument is the JDBC URL of the database. A run is named by the address at which it reaches the node.
 
     reads    start ADDRESS QUEUE GRACEFUL    order ADDRESS POINT ORDER
     prints   at ADDRESS POINT LEASE          ended ADDRESS [EXCEPTION]
@@ -15,9 +15,15 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from queue import SimpleQueue
 from typing import NamedTuple
+from urllib.parse import urlsplit
+
+import psycopg
+import pymysql
 
 import ftqueue
+from ftqueue._worker import _remembered, _run
 
+URL = urlsplit(sys.argv[1].removeprefix("jdbc:"))
 ATTEMPTS = 3
 LIMIT_SECONDS = 60
 
@@ -48,7 +54,7 @@ class Statement(NamedTuple):
 def parse(lines, line=1):
     verb, name, times, *_ = [*lines[line - 1].split(), "", ""]
     body, last = [], line
-    if verb not in ("write", "push", "fail", "flaky", "pause"):
+    if verb not in ("write", "push", "enqueue", "fail", "flaky", "pause"):
         while lines[last].strip() != "end":
             body.append(parse(lines, last + 1))
             last = body[-1].end_line
@@ -56,18 +62,44 @@ def parse(lines, line=1):
     return Statement(line, verb, name, int(times or 0), body, last)
 
 
-class Connection(sqlite3.Connection):
-    loses_answer = False
+class LosingAnswers:
+    """Lets a connection's commit raise after it has succeeded."""
 
-    def __init__(self):
-        super().__init__(sys.argv[1], timeout=LIMIT_SECONDS)
-        self.execute("PRAGMA synchronous = OFF")
+    loses_answer = False
 
     def commit(self):
         super().commit()
         if self.loses_answer:
             self.loses_answer = False
-            raise sqlite3.OperationalError("the answer to the commit is lost")
+            raise self.OperationalError("the answer to the commit is lost")
+
+
+class Sqlite(LosingAnswers, sqlite3.Connection):
+    pass
+
+
+class Postgres(LosingAnswers, psycopg.Connection):
+    pass
+
+
+class MariaDb(LosingAnswers, pymysql.Connection):
+    pass
+
+
+def connect():
+    if URL.scheme == "postgresql":
+        return Postgres.connect(URL.geturl())
+    if URL.scheme != "sqlite":
+        return MariaDb(host=URL.hostname, port=URL.port, user="root", database="shop")
+    connection = Sqlite(URL.path, timeout=LIMIT_SECONDS)
+    connection.execute("PRAGMA synchronous = OFF")
+    return connection
+
+
+def sql(connection, statement, *parameters):
+    with closing(connection.cursor()) as cursor:
+        cursor.execute(statement if URL.scheme == "sqlite" else statement.replace("?", "%s"), parameters)
+        return cursor.fetchall() if cursor.description else []
 
 
 class Stop(threading.Event):
@@ -113,7 +145,7 @@ class Run:
     def body(self, block, index, transaction=None):
         for statement in block.body:
             self.execute(statement, index, transaction)
-        if block.verb not in ("try", "retry"):
+        if block.verb not in ("try", "retry", "undo"):
             self.reach(f"{block.end_line}.{index}", transaction)
 
     def execute(self, statement, index, transaction=None):
@@ -121,9 +153,15 @@ class Run:
         self.reach(point, transaction)
         match verb:
             case "write":
-                transaction.execute("INSERT INTO writes VALUES (?, ?)", (self.queue, name))
+                sql(transaction, "INSERT INTO writes (job, name) VALUES (?, ?)", self.queue, name)
             case "push":
                 item.push(f"{self.queue}-out", name)
+            case "enqueue":
+                # A task's enqueue does this, but with the client of the process.
+                push = ftqueue.commands.push(f"{self.queue}-out", name, ids=True)
+                _run.current_run().calls.push(
+                    _remembered.call_of(f"{self.queue}-out", name.encode(), {}), push, self.client._execute
+                )
             case "fail" | "flaky":
                 if verb == "fail" or point not in self.failed_at:
                     self.failed_at.add(point)
@@ -131,9 +169,13 @@ class Run:
             case "pause":
                 time.sleep(0.005)
             case "once" | "keyed-once":
-                with closing(Connection()) as connection:
+                with closing(connect()) as connection:
                     key = self.queue if verb == "keyed-once" else None
-                    item.once(connection, name, lambda: self.body(statement, index, connection), key, keep=24)
+                    item.once(connection, name, lambda: self.body(statement, index, connection), key)
+            case "undo":
+                sql(transaction, "SAVEPOINT part")
+                self.body(statement, index, transaction)
+                sql(transaction, "ROLLBACK TO SAVEPOINT part")
             case "step":
                 item.step(name, lambda: self.body(statement, index))
             case "try":
@@ -167,8 +209,8 @@ class Run:
         return self.body(block, index)
 
     def written(self):
-        with closing(Connection()) as connection:
-            return {name for (name,) in connection.execute("SELECT name FROM writes WHERE job = ?", (self.queue,))}
+        with closing(connect()) as connection:
+            return {name for (name,) in sql(connection, "SELECT name FROM writes WHERE job = ?", self.queue)}
 
     def reach(self, point, transaction):
         while True:
@@ -196,6 +238,7 @@ class Run:
 
 
 def main():
+    ftqueue.add_once_database(connect)
     for line in sys.stdin:
         match line.split():
             case "start", address, queue, graceful:

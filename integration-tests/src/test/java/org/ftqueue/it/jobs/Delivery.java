@@ -34,7 +34,6 @@ final class Delivery implements Interpreter.Director {
     private volatile Lease lease;
     private volatile boolean struck;
     private volatile boolean interrupted;
-    private volatile boolean calledOnce;
 
     private Delivery(JobSite site, Trial job, Optional<Fault> fault) {
         this.site = site;
@@ -59,7 +58,7 @@ final class Delivery implements Interpreter.Director {
         try (link) {
             String thrown = ended.orTimeout(Waits.SECONDS, TimeUnit.SECONDS).join();
             if (met(Cause.KILL)) {
-                site.database().awaitWriter();
+                site.database().awaitWriter(job.label());
                 endLease();
             }
             return thrown + rival.map(other -> " / " + other.awaitEnd()).orElse("");
@@ -73,10 +72,6 @@ final class Delivery implements Interpreter.Director {
 
     boolean met(Cause... causes) {
         return cause().filter(List.of(causes)::contains).isPresent();
-    }
-
-    boolean calledOnce() {
-        return calledOnce;
     }
 
     @Override
@@ -103,7 +98,6 @@ final class Delivery implements Interpreter.Director {
 
     private void watchOnce(ProgramModel.Point point) {
         if (point.place() == ProgramModel.Place.BEFORE_ONCE) {
-            calledOnce = true;
             if (interrupted) {
                 calledAfterInterrupt.add(point.once());
             }

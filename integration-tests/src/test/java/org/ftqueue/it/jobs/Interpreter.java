@@ -29,8 +29,8 @@ interface Interpreter extends AutoCloseable {
     }
 
     /**
-     * Starts a worker for one delivery, with a new client that uses only this address. Its lease outlasts the test, and its once keeps
-     * rows for 24 s. Does not block.
+     * Starts a worker for one delivery, with a new client that uses only this address. Its lease outlasts the test, and it relays
+     * the outbox through that client. Does not block.
      *
      * @param graceful whether a stop lets the handler finish
      * @return completes when the worker has ended, with what the handler has thrown, or with an empty text

@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -15,8 +16,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.sql.DataSource;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.JobRun;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
@@ -24,7 +31,6 @@ import org.ftqueue.client.Worker;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Sql;
-import org.sqlite.SQLiteDataSource;
 
 /** Runs programs on Java's worker, with {@link Once}. */
 final class JavaInterpreter implements Interpreter {
@@ -33,18 +39,13 @@ final class JavaInterpreter implements Interpreter {
 
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("job-thread"));
     private final JobDatabase database;
+    private final DataSource source;
     private final Once once;
 
     JavaInterpreter(JobDatabase database) {
-        SQLiteDataSource source = new SQLiteDataSource() {
-            @Override
-            public Connection getConnection() throws SQLException {
-                return losingAnswers(super.getConnection());
-            }
-        };
-        database.configure(source);
         this.database = database;
-        this.once = Once.in(source).withKeep(Duration.ofSeconds(24));
+        this.source = database.source(JavaInterpreter::losingAnswers);
+        this.once = Once.in(source);
     }
 
     private static Connection losingAnswers(Connection connection) {
@@ -83,6 +84,7 @@ final class JavaInterpreter implements Interpreter {
 
     @Override
     public void close() {
+        Once.removeDatabase(source);
         threads.shutdownNow();
     }
 
@@ -137,8 +139,13 @@ final class JavaInterpreter implements Interpreter {
             Once.Effect effect = transaction -> body(statement, new Scope(scope.index, transaction));
             switch (statement.verb()) {
                 case JOB -> throw new IllegalArgumentException("jobs do not nest");
-                case WRITE -> Sql.run(scope.transaction, "INSERT INTO writes VALUES (?, ?)", queue, name);
+                case WRITE -> Sql.run(scope.transaction, "INSERT INTO writes (job, name) VALUES (?, ?)", queue, name);
                 case PUSH -> item.push(queue + "-out", name);
+                case ENQUEUE -> {
+                    // Spring's push does this.
+                    var push = new QueueCommand.Push(QueueRef.of(Label.of(queue + "-out")), List.of(Item.of(name)));
+                    JobRun.of(item).pushRemembered(push, push);
+                }
                 case FAIL -> throw new PlannedFailure();
                 case FLAKY -> {
                     if (failedAt.add(statement.point(scope.index))) {
@@ -148,6 +155,11 @@ final class JavaInterpreter implements Interpreter {
                 case PAUSE -> Thread.sleep(5);
                 case ONCE -> once.run(item, name, effect);
                 case KEYED_ONCE -> once.withKey(queue).run(item, name, effect);
+                case UNDO -> {
+                    Savepoint savepoint = scope.transaction.setSavepoint();
+                    body(statement, scope);
+                    scope.transaction.rollback(savepoint);
+                }
                 case STEP -> item.step(name, () -> body(statement, scope));
                 case TRY -> {
                     try {

@@ -1,61 +1,104 @@
 package org.ftqueue.it.jobs;
 
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Properties;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Sql;
 import org.sqlite.SQLiteDataSource;
 
-/** The SQLite file in which all jobs write. Thread-safe. */
+/** The database in which all jobs write. Thread-safe. */
 final class JobDatabase implements AutoCloseable {
-    /** Rows have a short {@code keep}, for frequent rounds of the cleanup. But they must outlast the backup, however slow the machine is. */
-    private static final String KEEP_ENDED_ROWS = """
-            CREATE TRIGGER keep_ended_rows BEFORE DELETE ON ftq_once WHEN OLD.ended BEGIN
-                UPDATE ftq_once SET check_at_ms = check_at_ms + 86400000 WHERE job_key = OLD.job_key AND name = OLD.name;
-                SELECT RAISE(IGNORE);
-            END""";
+    enum Vendor {
+        SQLITE,
+        POSTGRESQL,
+        MARIADB
+    }
 
-    private final Path file;
-    private final SQLiteDataSource source = new SQLiteDataSource();
+    private final Vendor vendor;
+    private final String url;
     private final Connection reader;
 
-    JobDatabase(Path file) throws SQLException {
-        this.file = file;
-        configure(source);
-        reader = source.getConnection();
-        Sql.run(reader, "PRAGMA journal_mode = WAL");
-        Sql.run(reader, "CREATE TABLE writes (job TEXT, name TEXT)");
+    /** The directory gets SQLite's file. */
+    JobDatabase(Vendor vendor, Path directory) throws IOException, SQLException {
+        this.vendor = vendor;
+        this.url = switch (vendor) {
+            case SQLITE -> "jdbc:sqlite:" + directory.resolve("jobs.db");
+            case POSTGRESQL -> SharedDatabases.postgres().url();
+            case MARIADB -> SharedDatabases.mariaDb().url();
+        };
+        reader = connect();
+        if (vendor == Vendor.SQLITE) {
+            Sql.run(reader, "PRAGMA journal_mode = WAL");
+        }
+        String counter = vendor == Vendor.SQLITE ? "INTEGER" : "SERIAL";
+        Sql.run(reader, "CREATE TABLE writes (id " + counter + " PRIMARY KEY, job VARCHAR(40), name VARCHAR(40))");
         Sql.run(reader, "CREATE INDEX writes_by_job ON writes (job)");
+        DataSource source = source(UnaryOperator.identity());
         Once.createTable(source);
-        Sql.run(reader, KEEP_ENDED_ROWS);
+        Once.removeDatabase(source);
     }
 
-    Path file() {
-        return file;
+    /** Returns the JDBC URL. */
+    String url() {
+        return url;
     }
 
-    /** Points the source at this file. It would ignore a {@code busy_timeout} in the URL, and wait for only 3 s. */
-    void configure(SQLiteDataSource target) {
-        target.setUrl("jdbc:sqlite:" + file + "?synchronous=OFF");
-        target.setBusyTimeout(Waits.MILLIS);
+    /** Returns a source without a pool, which passes each new connection through this function. */
+    DataSource source(UnaryOperator<Connection> wrapper) {
+        DataSource rest = new SQLiteDataSource();
+        return (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (proxy, method, arguments) -> method.getName().equals("getConnection")
+                        ? wrapper.apply(connect())
+                        : method.invoke(rest, arguments));
     }
 
-    /** Returns the names that the job in this queue has written, in the order of their commits. */
-    synchronized List<String> writes(String queue) {
+    private Connection connect() throws SQLException {
+        Properties settings = new Properties();
+        if (vendor == Vendor.SQLITE) {
+            settings.setProperty("synchronous", "OFF");
+            settings.setProperty("busy_timeout", Integer.toString(Waits.MILLIS));
+        }
+        return DriverManager.getConnection(url, settings);
+    }
+
+    /** Returns the names that the job in this queue has written. Those of one run are in the order of their commits. */
+    List<String> writes(String queue) {
+        return read("SELECT name FROM writes WHERE job = ? ORDER BY id", queue);
+    }
+
+    /** Returns the ids of the rows that wait in the outbox. */
+    List<String> outbox() {
+        return read("SELECT id FROM ftq_outbox");
+    }
+
+    private synchronized List<String> read(String query, Object... parameters) {
         try {
-            return Sql.run(reader, "SELECT name FROM writes WHERE job = ? ORDER BY rowid", queue);
+            return Sql.run(reader, query, parameters);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** Returns when the transaction that is writing now, if any, has ended. */
-    void awaitWriter() {
-        try {
-            Sql.run(source, "BEGIN IMMEDIATE");
+    /** Returns when the transaction that has written for the job in this queue, if any, has ended. */
+    void awaitWriter(String queue) {
+        try (Connection connection = connect()) {
+            switch (vendor) {
+                case SQLITE -> Sql.run(connection, "BEGIN IMMEDIATE");
+                case POSTGRESQL -> Sql.run(connection, "BEGIN; LOCK TABLE writes IN SHARE MODE; COMMIT");
+                case MARIADB -> Sql.run(connection, "SELECT id FROM writes WHERE job = ? LOCK IN SHARE MODE", queue);
+            }
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -7,7 +7,8 @@ import org.ftqueue.Dice;
 
 /**
  * Writes random programs of {@link Statement}s that keep the manual's rules, so each write and each push must happen once. A push outside
- * once is in a step, in a loop with checkpoints, or after the last checkpoint. A branch on data skips only effects that have committed.
+ * once is in a step, in a loop with checkpoints, or after the last checkpoint. A job forgets its enqueued jobs at each
+ * stored step, so no inner step follows an enqueue. A branch on data skips only effects that have committed.
  */
 final class ProgramGenerator {
     private final Dice dice;
@@ -22,7 +23,11 @@ final class ProgramGenerator {
 
     static String program(Dice dice) {
         ProgramGenerator generator = new ProgramGenerator(dice);
-        return block("job", generator.several(1, 2, generator::part) + generator.several(0, 1, generator::push));
+        return block(
+                "job",
+                generator.several(1, 2, generator::part)
+                        + generator.several(0, 1, generator::push)
+                        + generator.enqueues());
     }
 
     static String programWithoutOnce(Dice dice) {
@@ -40,7 +45,11 @@ final class ProgramGenerator {
 
     private String part() {
         return oneOf(
-                this::unit, this::threads, this::loopOnData, () -> loopWithCheckpoints(this::unit), this::branches);
+                this::unit,
+                this::threads,
+                this::loopOnData,
+                () -> loopWithCheckpoints(() -> unit() + enqueues()),
+                this::branches);
     }
 
     private String unit() {
@@ -52,14 +61,17 @@ final class ProgramGenerator {
         return dice.percent(50) ? once(name, "") : block("if-unwritten " + name, once(name, ""));
     }
 
-    /** Its only write has its name. */
+    /** Its only lasting write has its name. */
     private String once(String name, String last) {
         String pushes = dice.percent(85) ? several(1, 2, this::push) : "";
-        return block((dice.percent(15) ? "keyed-once " : "once ") + name, "write " + name + "\n" + pushes + last);
+        String undone =
+                dice.percent(25) ? block("undo", "write " + name("u") + "\n" + push()) + several(0, 1, this::push) : "";
+        return block(
+                (dice.percent(15) ? "keyed-once " : "once ") + name, "write " + name + "\n" + pushes + undone + last);
     }
 
     private String step() {
-        return stepWith(several(0, 1, this::effect));
+        return stepWith(several(0, 1, this::effect) + enqueues());
     }
 
     private String stepWith(String rest) {
@@ -100,6 +112,10 @@ final class ProgramGenerator {
 
     private String push() {
         return "push " + name("p") + "\n";
+    }
+
+    private String enqueues() {
+        return several(0, 2, () -> "enqueue " + name("p") + "\n");
     }
 
     private String inLoop(Supplier<String> lines) {

@@ -29,6 +29,9 @@ final class ProgramModel {
     private final Set<String> requiredWrites = new LinkedHashSet<>();
     private final Set<String> plainPushes = new LinkedHashSet<>();
 
+    /** A part of {@link #plainPushes}. */
+    private final Set<String> enqueued = new LinkedHashSet<>();
+
     enum Place {
         OUTSIDE_ONCE,
         BEFORE_ONCE,
@@ -50,6 +53,8 @@ final class ProgramModel {
     enum Excuse {
         /** After a retry from the start, a push outside once may come twice. */
         RESTARTED,
+        /** A run without its lease enqueues again. Each such run is one excuse. */
+        LOST_LEASE,
         /** The effects of two runs at the same time have no common order. */
         OVERLAPPED
     }
@@ -84,6 +89,9 @@ final class ProgramModel {
             if (!scope.optional) {
                 requiredWrites.add(name);
             }
+        } else if (verb == Verb.ENQUEUE) {
+            plainPushes.add(name);
+            enqueued.add(name);
         } else if (verb == Verb.PUSH && !scope.fails) {
             (once.isEmpty() ? plainPushes : effects.get(once)).add(name);
         }
@@ -93,7 +101,7 @@ final class ProgramModel {
     }
 
     private static boolean fails(Statement block) {
-        return block.body().stream().anyMatch(statement -> statement.verb() == Verb.FAIL);
+        return block.verb() == Verb.UNDO || block.body().stream().anyMatch(statement -> statement.verb() == Verb.FAIL);
     }
 
     private void add(String point, Place place, String once) {
@@ -112,33 +120,44 @@ final class ProgramModel {
         return Objects.requireNonNull(points.get(name), name);
     }
 
-    List<Violation> check(Traces traces, Set<Excuse> excuses) {
+    boolean isPushOfOnce(String push) {
+        return !plainPushes.contains(push);
+    }
+
+    List<Violation> check(Traces traces, List<Excuse> excuses) {
         List<String> writes = traces.writes();
         List<String> pushes = traces.pushes();
         List<List<String>> byEffect = writes.stream()
                 .distinct()
                 .map(write -> effects.getOrDefault(write, List.of()))
                 .toList();
-        List<String> owed = byEffect.stream().flatMap(List::stream).toList();
-        int mostPlain = excuses.contains(Excuse.RESTARTED) ? 2 : 1;
+        List<String> committed = byEffect.stream().flatMap(List::stream).toList();
         return Stream.of(
                         each(writes, Kind.DOUBLED, write -> Collections.frequency(writes, write) > 1),
                         each(
                                 pushes,
                                 Kind.DOUBLED,
-                                push -> Collections.frequency(pushes, push)
-                                        > (plainPushes.contains(push) ? mostPlain : 1)),
+                                push -> Collections.frequency(pushes, push) > mostCopies(push, excuses)),
                         each(writes, Kind.LEFT_BEHIND, write -> !effects.containsKey(write)),
-                        each(pushes, Kind.LEFT_BEHIND, push -> !owed.contains(push) && !plainPushes.contains(push)),
-                        each(owed, Kind.OWED, push -> !pushes.contains(push)),
+                        each(
+                                pushes,
+                                Kind.LEFT_BEHIND,
+                                push -> !committed.contains(push) && !plainPushes.contains(push)),
+                        each(committed, Kind.MISSING, push -> !pushes.contains(push)),
                         each(requiredWrites, Kind.SKIPPED, write -> traces.done() && !writes.contains(write)),
                         each(plainPushes, Kind.SKIPPED, push -> traces.done() && !pushes.contains(push)),
                         each(
-                                excuses.contains(Excuse.OVERLAPPED) ? byEffect : List.of(owed),
+                                excuses.contains(Excuse.OVERLAPPED) ? byEffect : List.of(committed),
                                 Kind.OUT_OF_ORDER,
                                 order -> !common(order, pushes).equals(common(pushes, order))))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private int mostCopies(String push, List<Excuse> excuses) {
+        return 1
+                + (plainPushes.contains(push) ? Collections.frequency(excuses, Excuse.RESTARTED) : 0)
+                + (enqueued.contains(push) ? Collections.frequency(excuses, Excuse.LOST_LEASE) : 0);
     }
 
     private static List<String> common(List<String> ordered, List<String> others) {

@@ -29,8 +29,8 @@ final class PythonInterpreter implements Interpreter {
 
     PythonInterpreter(JobDatabase database, Path log) throws IOException {
         Path script = Python.repository().resolve("integration-tests/src/test/jobs/interpreter.py");
-        process = Python.withSources()
-                .command(script.toString(), database.file().toString())
+        process = new Python(System.getProperty("ftq.fastapi", "python3"), false)
+                .command(script.toString(), database.url())
                 .redirectError(log.toFile())
                 .start();
         input = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);

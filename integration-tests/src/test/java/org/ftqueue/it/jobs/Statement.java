@@ -10,7 +10,7 @@ import java.util.Locale;
  * {@code job}, with {@code VERB [NAME [COUNT]]} on each line. In a loop, {@code $} in a name stands for the index.
  *
  * <p>A <em>point</em> is where a fault can strike: before each statement, and before the {@code end} of each block other than {@code try},
- * {@code retry} and {@code threads}. It is named {@code LINE.INDEX}; lines count from 1, and the index is 0 outside a loop.
+ * {@code retry}, {@code undo} and {@code threads}. It is named {@code LINE.INDEX}; lines count from 1, and the index is 0 outside a loop.
  */
 record Statement(int line, Verb verb, String name, int count, List<Statement> body, int endLine) {
     /** Written in lower case, with hyphens. */
@@ -20,6 +20,8 @@ record Statement(int line, Verb verb, String name, int count, List<Statement> bo
         WRITE,
         /** Pushes the name to the queue whose label is that of the job's queue with {@code -out}. */
         PUSH,
+        /** As {@link #PUSH}, but at once, and remembered with the job. */
+        ENQUEUE,
         /** Throws. */
         FAIL,
         /** Throws the first time that a run reaches this point. */
@@ -29,6 +31,8 @@ record Statement(int line, Verb verb, String name, int count, List<Statement> bo
         ONCE,
         /** A once with the label of the job's queue as its own key. */
         KEYED_ONCE,
+        /** Sets a savepoint in the enclosing once, runs its body, and rolls back to the savepoint. */
+        UNDO,
         STEP,
         /** Catches what {@link #FAIL} throws. */
         TRY,
@@ -49,7 +53,7 @@ record Statement(int line, Verb verb, String name, int count, List<Statement> bo
         }
 
         boolean hasEndPoint() {
-            return opensBlock() && !EnumSet.of(TRY, RETRY, THREADS).contains(this);
+            return opensBlock() && !EnumSet.of(TRY, RETRY, THREADS, UNDO).contains(this);
         }
 
         boolean isOnce() {

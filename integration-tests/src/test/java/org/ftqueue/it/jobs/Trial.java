@@ -3,7 +3,6 @@ package org.ftqueue.it.jobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +32,7 @@ final class Trial {
     private final String label;
     private final QueueRef queue;
     private final ItemId id;
-    private final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
+    private final List<Excuse> excuses = new ArrayList<>();
     private final List<Cause> causes = new ArrayList<>();
     private final List<String> history = new ArrayList<>();
     private final Set<Violation> violations = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -41,8 +40,13 @@ final class Trial {
     private boolean done;
     private boolean readyInBackup;
 
-    /** There may be a commit that no living worker knows of. Its pushes can wait for the next call of once. */
-    private boolean mayOwe;
+    /** The number of pushes that the queue had after the restore. */
+    private int restored;
+
+    /** The pushes of once that the restore has lost. Their functions do not run again, so they must not come back. */
+    private List<String> lost = List.of();
+
+    private List<String> beforeRestore = List.of();
 
     Trial(JobSite site, JobCase plan) {
         this.site = site;
@@ -91,7 +95,11 @@ final class Trial {
     void afterRestore() {
         history.add("restore");
         ready = true;
-        mayOwe = true;
+        restored = pushes().size();
+        lost = beforeRestore.stream()
+                .skip(restored)
+                .filter(program()::isPushOfOnce)
+                .toList();
         finish(fault -> !fault.cause().cancels());
     }
 
@@ -126,23 +134,19 @@ final class Trial {
         ProgramModel.Traces traces = traces();
         history.add("run with " + run.cause().map(Cause::name).orElse("no fault") + ": " + item.stateWord() + ", "
                 + traces + " " + thrown);
-        for (Violation found : program().check(traces, excuses)) {
-            if (found.kind() != Kind.OWED) {
-                report(found);
-            } else if (!mayOwe) {
-                report(new Violation(Kind.LATE, found.subject()));
-            }
-        }
+        // The relay of a later worker may move the missing pushes.
+        program().check(traces, excuses).stream()
+                .filter(found -> found.kind() != Kind.MISSING)
+                .forEach(this::report);
     }
 
     private void note(Delivery run) {
         run.cause().ifPresent(causes::add);
-        if (run.met(Cause.KILL, Cause.LOST_COMMIT_ANSWER)) {
-            mayOwe = true;
-        } else if (run.met(Cause.OVERTAKEN)) {
+        if (run.met(Cause.LOST_LEASE, Cause.OVERTAKEN, Cause.CANCEL, Cause.NOTICED_CANCEL)) {
+            excuses.add(Excuse.LOST_LEASE);
+        }
+        if (run.met(Cause.OVERTAKEN)) {
             excuses.add(Excuse.OVERLAPPED);
-        } else if (done && run.calledOnce()) {
-            mayOwe = false;
         }
     }
 
@@ -159,27 +163,29 @@ final class Trial {
         site.client().settle(new QueueCommand.Reject(lease)).join();
     }
 
-    /** Returns whether pushes are missing that the once of another job must send. */
-    boolean awaitsPushes() {
-        return mayOwe && program().check(traces(), excuses).stream().anyMatch(found -> found.kind() == Kind.OWED);
-    }
-
-    /** Checks the job when no push may be missing any more. */
+    /** Checks the job when the outbox is empty. */
     void conclude() {
         ProgramModel.Traces traces = traces();
-        history.add("after a later once: " + traces);
+        history.add("with an empty outbox: " + traces);
         violations.addAll(program().check(traces, excuses));
+        beforeRestore = traces.pushes();
     }
 
     private ProgramModel.Traces traces() {
-        List<QueuedItem> pushed = site.client()
+        List<String> pushes = new ArrayList<>(pushes());
+        pushes.addAll(restored, lost);
+        return new ProgramModel.Traces(site.database().writes(label), pushes, done);
+    }
+
+    private List<String> pushes() {
+        return site
+                .client()
                 .items(QueueRef.of(Label.of(label + "-out")), ItemFilter.ALL, Optional.empty(), 200)
                 .join()
-                .items();
-        return new ProgramModel.Traces(
-                site.database().writes(label),
-                pushed.stream().map(item -> Item.text(item.body())).toList(),
-                done);
+                .items()
+                .stream()
+                .map(item -> Item.text(item.body()))
+                .toList();
     }
 
     String label() {

@@ -1,15 +1,14 @@
 package org.ftqueue.it.jobs;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -18,31 +17,11 @@ import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.it.jobs.Interpreter.Order;
 
-/** Runs cases side by side, so that they share what is slow: one backup, one restore, and the wait for a later once. */
+/** Runs cases side by side, so that they share what is slow: one backup, one restore, and the wait for an empty outbox. */
 final class Trials {
     private static final int AT_ONCE = 6;
-    private static final long POLL_MILLIS = 200;
 
-    /** Only a later once can send its push. It is the last to commit, so the cleanup has seen the other jobs by then. */
-    private static final JobCase LAST_DEBTOR = new JobCase(
-            0, new ProgramModel("""
-            job
-              once e
-                write e
-                push p
-              end
-            end
-            """), List.of(new JobCase.Fault(JobCase.Cause.KILL, "6.0")), JobCase.Sequel.CANCEL);
-
-    private static final String LATER_JOB = """
-            job
-              each-unwritten e-$ 1000
-                once e-$
-                end
-              end
-            end
-            """;
-    private static final String BEFORE_LATER_ONCE = "3.";
+    private static final String EMPTY_JOB = "job\nend\n";
 
     private final JobSite site;
     private final List<Trial> all = new CopyOnWriteArrayList<>();
@@ -66,11 +45,10 @@ final class Trials {
         return trials.all;
     }
 
-    private Trial begin(JobCase plan) {
+    private void begin(JobCase plan) {
         Trial trial = new Trial(site, plan);
         all.add(trial);
         phase(trial, Trial::beforeBackup);
-        return trial;
     }
 
     private static void phase(Trial trial, Consumer<Trial> phase) {
@@ -82,37 +60,30 @@ final class Trials {
     }
 
     private void conclude(List<Trial> ended) {
-        List<Trial> trials = new ArrayList<>(ended);
         if (site.interpreter().hasOnce()) {
-            trials.add(begin(LAST_DEBTOR));
-            callOnceWhileOwed(new ConcurrentLinkedQueue<>(trials));
+            awaitEmptyOutbox();
         }
-        sideBySide(trials, Trial::conclude);
+        sideBySide(ended, Trial::conclude);
     }
 
-    private void callOnceWhileOwed(Queue<Trial> waiting) {
+    /** Runs a worker that calls no once, until its relay has moved what killed workers have left. */
+    private void awaitEmptyOutbox() {
         String queue = site.newQueue();
         site.client()
-                .push(QueueRef.of(Label.of(queue)), List.of(Item.of(LATER_JOB)))
+                .push(QueueRef.of(Label.of(queue)), List.of(Item.of(EMPTY_JOB)))
                 .join();
-        long startNanos = System.nanoTime();
-        Interpreter.Director director = (point, lease) -> {
-            if (!point.startsWith(BEFORE_LATER_ONCE)) {
-                return Order.GO_ON;
-            }
-            while (!waiting.isEmpty() && !waiting.element().awaitsPushes()) {
-                waiting.remove();
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
-            return waiting.isEmpty() || System.nanoTime() - startNanos > Waits.TIMEOUT.toNanos()
-                    ? Order.THROW
-                    : Order.GO_ON;
-        };
+        CompletableFuture<Order> emptied = new CompletableFuture<>();
         try (WorkerLink link = site.newLink()) {
-            site.interpreter()
-                    .start(link.address(), queue, true, director)
-                    .orTimeout(Waits.TEST_SECONDS, TimeUnit.SECONDS)
-                    .join();
+            CompletableFuture<String> ended =
+                    site.interpreter().start(link.address(), queue, true, (point, lease) -> emptied.join());
+            try {
+                await().dontCatchUncaughtExceptions()
+                        .untilAsserted(
+                                () -> assertThat(site.database().outbox()).isEmpty());
+            } finally {
+                emptied.complete(Order.GO_ON);
+            }
+            ended.orTimeout(Waits.SECONDS, TimeUnit.SECONDS).join();
         }
     }
 

@@ -4,12 +4,10 @@ package org.ftqueue.it.jobs;
 record Violation(Kind kind, String subject) {
     enum Kind {
         DOUBLED,
-        /** A write or push of a once that has not committed, or of a step that has failed. */
+        /** A write or push of a once that has not committed, of a savepoint that was rolled back, or of a step that has failed. */
         LEFT_BEHIND,
         /** A committed effect lacks a push. */
-        OWED,
-        /** As {@link #OWED}, at the end of a run that could have sent it. */
-        LATE,
+        MISSING,
         OUT_OF_ORDER,
         /** A done job lacks a write, or a push outside once. */
         SKIPPED,
