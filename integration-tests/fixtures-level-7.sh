@@ -51,24 +51,8 @@ fillRepair() {
   printf '%s\n' 'queue limits' "queue import $p.repaired --retry {files}/$file" "queue pop $p.repaired --count 10"
 }
 
-# A Java and a Python worker crash, each with one row of ftq_once sent and one unsent. UnsentPushesIT lets later versions send them.
-fillUnsentPushes() {
-  local p=$1 queue drivers=(~/.m2/repository/org/xerial/sqlite-jdbc/*/*.jar)
-  for queue in "$p.java" "$p.python"; do
-    inSerials -e "queue create $queue; queue create $queue.receipts; queue push $queue order" >/dev/null
-    echo "queue pop $queue.receipts --count 10"
-  done
-  FTQ_CONNECT=$(address serials binary) "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Dlogback.configurationFile="$home/conf/logback.xml" \
-    -cp "$home/lib/*:${drivers[-1]}" "$here/src/test/java/org/ftqueue/it/once/OwingWorker.java" serials/once.sqlite crash "$p.java" >&2
-  FTQ_CONNECT=$(address serials binary) PYTHONPATH=$(echo "$home"/python/*.whl) \
-    python3 -B "$here/src/test/release/owe.py" serials/once.sqlite crash "$p.python" >&2
-  # The later of the two leases ends.
-  until [ "$(inSerials queue size "$p.python")" = 1 ]; do :; done
-}
-
 fillLevel7() {
   fillDefinitions "$1"
   fillIdempotencyKey "$1"
   fillRepair "$1"
-  fillUnsentPushes "$1"
 }

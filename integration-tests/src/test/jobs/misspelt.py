@@ -1,4 +1,4 @@
-"""A worker with one slot, for OnceDeploymentsIT. The arguments are the database's URL for SQLAlchemy, and the number of jobs."""
+"""Runs one job for OnceDeploymentsIT. The argument is the database's URL for SQLAlchemy."""
 
 import sys
 from functools import partial
@@ -8,6 +8,7 @@ from sqlalchemy import create_engine
 import ftqueue
 
 engine = create_engine(sys.argv[1])
+ftqueue.add_once_database(engine)
 
 
 def push(item, queue, body, connection):
@@ -15,12 +16,9 @@ def push(item, queue, body, connection):
 
 
 def handle(item):
-    if item.text == "large":
-        item.once(engine, "large", partial(push, item, "mial", bytes(600_000)))
-        item.push("mail", bytes(600_000))
-    for number in range(100 if item.text == "bill" else 0):
+    for number in range(100):
         item.once(engine, str(number), partial(push, item, "mial" if number == 2 else "mail", str(number)))
 
 
 with ftqueue.connect() as client:
-    client.work("jobs", handle, count=int(sys.argv[2]))
+    client.work("jobs", handle, count=1)

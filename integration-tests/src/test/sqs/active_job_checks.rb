@@ -99,7 +99,7 @@ check(/got 404: .*NO_SUCH_QUEUE/, error_of { TextJob.set(queue: "missing").perfo
 # enqueue_all splits by number and by size, and a refusal fails only its own jobs, but raises.
 many = Array.new(1_001) { TextJob.new("x").tap { |job| job.queue_name = "a b/ü" } }
 large = [400_000, 400_000, 400_000, 1_100_000, 1].map { |length| TextJob.new("é" * (length / 2)) }
-large.last.scheduled_at = due.to_f
+large.last.scheduled_at = due
 lost = TextJob.new("lost").tap { |job| job.queue_name = "missing" }
 check(/^2 of 1007 jobs failed to enqueue: .*NO_SUCH_QUEUE/, error_of { adapter.enqueue_all([lost, *large, *many]) })
 check [false, true, true, true, false, true], [lost, *large].map(&:successfully_enqueued?)

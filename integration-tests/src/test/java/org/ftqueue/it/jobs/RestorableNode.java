@@ -1,12 +1,10 @@
 package org.ftqueue.it.jobs;
 
-import java.io.IOException;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
-import org.ftqueue.it.process.RecordedNode;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
@@ -19,34 +17,21 @@ public final class RestorableNode implements AutoCloseable {
     private final InProcessFtq ftq;
 
     public RestorableNode() {
-        this(TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(1)));
-    }
-
-    private RestorableNode(TestCluster cluster) {
-        this.cluster = cluster;
+        this.cluster = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(1));
         this.node = cluster.awaitLeader();
         this.backup = cluster.directory().resolve("backup.ftqb").toString();
         this.ftq = new InProcessFtq(UserEnvironment.at(cluster.directory().resolve("home")));
-    }
-
-    /** Returns a node on the data of a cluster that 0.6.0 has founded. */
-    public static RestorableNode atLevel6() throws IOException {
-        return new RestorableNode(RecordedNode.start("0.6.0/founded.zip", ClusterSpec.inThisJvm(1)));
-    }
-
-    public void raiseLevel() {
-        ftq.done("--connect", NodeAddress.join(cluster.addresses()), "cluster", "upgrade");
     }
 
     public NodeAddress address() {
         return cluster.address(node);
     }
 
-    public void backUp() {
+    void backUp() {
         ftq.done("--connect", NodeAddress.join(cluster.addresses()), "backup", "create", backup);
     }
 
-    public void restore() {
+    void restore() {
         cluster.terminate(node);
         FileTree.delete(cluster.dataOf(node));
         ftq.done("backup", "restore", backup, "--id=" + node, "--config=" + cluster.file(), "--no-paused");

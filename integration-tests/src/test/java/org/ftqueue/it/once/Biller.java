@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.ftqueue.it.upgrade.Release;
 
 /**
- * An application without the outbox, whose job in the queue {@code billing} reads a customer's rows of {@code orders}. For each, a once adds 1
- * to {@code bills}, and pushes a job with {@code order-ID} to {@code receipts}. It has no checkpoints, and once keeps its rows for a minute.
+ * An application whose job in the queue {@code billing} reads a customer's rows of {@code orders}. For each, a once adds 1
+ * to {@code bills}, and pushes a job with {@code order-ID} to {@code receipts}. It has no checkpoints.
  */
 interface Biller {
     /** Creates the tables of FTQueue, unless a worker does so. */

@@ -1,12 +1,12 @@
 package org.ftqueue.it.once;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import org.ftqueue.it.jobs.RestorableNode;
 import org.ftqueue.it.once.BillingRun.Job;
 import org.ftqueue.it.upgrade.Release;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,6 @@ class BillingLoopIT {
     private static final Optional<Release> NEW = Optional.empty();
     private static final Optional<Release> OLD = Optional.of(Release.PREVIOUS);
     private static final int SOME = 12;
-    private static final int MORE_THAN_A_PAGE = 510;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -37,19 +36,16 @@ class BillingLoopIT {
         }
 
         BillingRun in(Path directory) throws Exception {
-            return in(directory, new RestorableNode());
-        }
-
-        BillingRun in(Path directory, RestorableNode node) throws Exception {
-            return new BillingRun(django ? DjangoBiller.in(directory) : new JdbcBiller(), postgres, directory, node);
+            return new BillingRun(django ? DjangoBiller.in(directory) : new JdbcBiller(), postgres, directory);
         }
     }
 
-    @Test
-    void aKillAndACancellationLoseNoReceipt() throws Exception {
-        try (BillingRun run = Stack.DJANGO_ON_POSTGRES.in(directory)) {
+    @ParameterizedTest
+    @EnumSource(names = {"DJANGO_ON_POSTGRES", "JDBC_ON_MARIADB"})
+    void aKillAndACancellationLoseNoReceipt(Stack stack) throws Exception {
+        try (BillingRun run = stack.in(directory)) {
             run.startWorker(NEW);
-            run.assertExact(killAndFinish(run, SOME, false, NEW));
+            run.awaitExact(killAndFinish(run, SOME, false, NEW));
             killAndCancel(run);
             run.assertNoDoubles();
         }
@@ -61,14 +57,14 @@ class BillingLoopIT {
     void eachStackIsExactThroughKillsAndCancellations(Stack stack) throws Exception {
         try (BillingRun run = stack.in(directory)) {
             run.startWorker(NEW);
-            run.assertExact(killAndFinish(run, SOME, false, NEW));
+            run.awaitExact(killAndFinish(run, SOME, false, NEW));
             // The next run finds nothing to bill, and so calls no once.
-            run.awaitExactBesideLaterJobs(killAndFinish(run, BillingRun.ORDERS, false, NEW));
+            run.awaitExact(killAndFinish(run, BillingRun.ORDERS, false, NEW));
 
             Job running = run.billUntil(SOME, false);
             run.cancel(running);
             run.resumeWorker();
-            run.awaitExactBesideLaterJobs(running);
+            run.awaitExact(running);
 
             killAndCancel(run);
             run.assertNoDoubles();
@@ -80,62 +76,23 @@ class BillingLoopIT {
     @Tag("full")
     void eachStackIsExactBesideWorkersOfThePreviousRelease(Stack stack) throws Exception {
         try (BillingRun run = stack.in(directory)) {
-            run.startWorker(NEW);
-            run.assertExact(killAndFinish(run, SOME, true, OLD));
-            run.assertExact(killAndFinish(run, SOME, true, NEW));
-            run.assertExact(killAndFinish(run, SOME, false, OLD));
-            run.assertExact(killAndFinish(run, SOME, false, NEW));
-            run.assertNoDoubles();
-        }
-    }
-
-    @Test
-    void aRestoredJobThatNeverRunsGetsItsReceipts() throws Exception {
-        eachStackRepeatsTheReceiptsThatABackupLacks(Stack.JDBC_ON_MARIADB);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    @Tag("full")
-    void eachStackRepeatsTheReceiptsThatABackupLacks(Stack stack) throws Exception {
-        try (BillingRun run = stack.in(directory)) {
-            run.startWorker(NEW);
-            run.awaitDone(run.push(1, false));
+            run.startWorker(OLD);
+            List<Job> jobs = new ArrayList<>();
+            for (boolean rereads : List.of(true, false)) {
+                jobs.add(killAndFinish(run, SOME, rereads, NEW));
+                jobs.add(killAndFinish(run, SOME, rereads, OLD));
+            }
+            Job cancelled = run.billUntil(SOME, false);
             run.killWorker();
-            Job inBackup = run.push(MORE_THAN_A_PAGE, false);
-            run.backUp();
-            Job later = run.push(SOME, false);
+            run.cancel(cancelled);
+            jobs.add(cancelled);
+
+            // A new worker sends what the killed workers of both versions have left.
             run.startWorker(NEW);
-            run.awaitDone(inBackup);
-            run.awaitDone(later);
+            jobs.forEach(run::awaitExactInAnyOrder);
 
-            run.restoreWhenConfirmed(later);
-            run.cancel(inBackup);
-            run.startWorker(NEW);
-
-            run.awaitExactBesideLaterJobs(inBackup);
-            run.assertNoReceipts(later);
-            run.awaitLogBesideLaterJobs("that had not run are lost:.* " + later.id() + "@");
-            run.assertNoDoubles();
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    @Tag("full")
-    void eachStackSurvivesABackupOfLevel6(Stack stack) throws Exception {
-        try (BillingRun run = stack.in(directory, RestorableNode.atLevel6())) {
-            Job inBackup = run.push(SOME, false);
-            run.backUp();
-            run.raiseLevel();
-            run.startWorker(NEW);
-            run.awaitDone(inBackup);
-
-            run.restoreWhenConfirmed(inBackup);
-            run.startWorker(NEW);
-            run.awaitDone(inBackup);
-
-            run.assertExact(inBackup);
+            run.startWorker(OLD);
+            run.billUntilBothVersionsHaveWorked().forEach(run::awaitExact);
             run.assertNoDoubles();
         }
     }
@@ -149,12 +106,11 @@ class BillingLoopIT {
         return job;
     }
 
-    /** When this job has its receipts, the cleanup has also seen the rows of all earlier jobs. */
     private static void killAndCancel(BillingRun run) throws Exception {
         Job job = run.billUntil(SOME, false);
         run.killWorker();
         run.cancel(job);
         run.startWorker(NEW);
-        run.awaitExactBesideLaterJobs(job);
+        run.awaitExact(job);
     }
 }

@@ -8,9 +8,13 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
@@ -33,7 +37,7 @@ import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.outbox.Sql;
 
 /**
- * Runs the jobs of a {@link Biller} on one worker process at a time, and compares bills and receipts. Each fault comes when the database has
+ * Runs the jobs of a {@link Biller} in worker processes, and compares bills and receipts. Each fault comes when the database has
  * committed a known order, and the worker has not heard of that yet.
  */
 final class BillingRun implements AutoCloseable {
@@ -48,17 +52,15 @@ final class BillingRun implements AutoCloseable {
     private final Connection database;
     private final DatabaseProxy proxy;
     private final BookingShop.Database address;
-    private final RestorableNode node;
-    private FtqClient client;
-    private Process worker;
+    private final RestorableNode node = new RestorableNode();
+    private final FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node.address())));
+    private final Deque<Process> workers = new ArrayDeque<>();
     private int customers;
 
     record Job(int customer, ItemId id) {}
 
     /** The directory gets the workers' log. */
-    BillingRun(Biller biller, boolean postgres, Path directory, RestorableNode node) throws Exception {
-        this.node = node;
-        this.client = connect();
+    BillingRun(Biller biller, boolean postgres, Path directory) throws Exception {
         DatabaseServer server = postgres ? SharedDatabases.postgres() : SharedDatabases.mariaDb();
         this.biller = biller;
         this.log = directory.resolve("workers.log");
@@ -74,52 +76,13 @@ final class BillingRun implements AutoCloseable {
                 .join();
     }
 
-    private FtqClient connect() {
-        return FtqClient.connect(ClientOptions.of(List.of(node.address())));
-    }
-
-    void backUp() {
-        node.backUp();
-    }
-
-    /** Waits until the cleanup has confirmed the job's rows. Then it kills the worker, and restores the backup. */
-    void restoreWhenConfirmed(Job job) {
-        until("the rows are confirmed").pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            awaitDone(push(1, false));
-            assertThat(sql(
-                            "SELECT name FROM ftq_once WHERE job_key LIKE ? AND check_at_ms >= ?",
-                            job.id + "@%",
-                            1L << 62))
-                    .isEmpty();
-        });
-        killWorker();
-        client.close();
-        node.restore();
-        client = connect();
-    }
-
-    void raiseLevel() {
-        node.raiseLevel();
-    }
-
-    void awaitLogBesideLaterJobs(String pattern) {
-        until("the log has " + pattern).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            awaitDone(push(1, false));
-            assertThat(log).content().containsPattern(pattern);
-        });
-    }
-
-    void assertNoReceipts(Job job) throws SQLException {
-        assertThat(receipts()).doesNotContainAnyElementsOf(billed(job.customer));
-    }
-
     /** Starts a worker of this release, or of this build. */
     void startWorker(Optional<Release> release) throws IOException {
         ProcessBuilder command = biller.worker(address, release)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         command.environment().put("FTQ_CONNECT", NodeAddress.join(List.of(node.address())));
-        worker = command.start();
+        workers.push(command.start());
     }
 
     /** Pushes the job of a new customer, and returns when so many orders are billed. The worker waits until it is resumed or killed. */
@@ -136,8 +99,9 @@ final class BillingRun implements AutoCloseable {
         proxy.holdRepliesWhile(() -> false);
     }
 
+    /** Kills the worker that was started last. */
     void killWorker() {
-        assertThat(worker.destroyForcibly().onExit().join().exitValue())
+        assertThat(workers.pop().destroyForcibly().onExit().join().exitValue())
                 .as("the exit code after kill -9")
                 .isEqualTo(137);
         resumeWorker();
@@ -156,24 +120,48 @@ final class BillingRun implements AutoCloseable {
                 .containsOnly("1");
     }
 
-    /** Requires one receipt for each bill of the job, in their order. */
-    void assertExact(Job job) throws SQLException {
-        List<String> receipts = new ArrayList<>(receipts());
-        receipts.retainAll(sql("SELECT id FROM orders WHERE customer = ?", job.customer));
-        assertThat(receipts)
-                .as("the receipts of %s; see %s", job, log)
-                .isNotEmpty()
-                .isEqualTo(billed(job.customer));
+    /** Waits until each bill of the job has one receipt, in their order. */
+    void awaitExact(Job job) {
+        until(job + " has its receipts")
+                .untilAsserted(() -> assertThat(receiptsOf(job)).isNotEmpty().isEqualTo(billed(job.customer)));
     }
 
-    /** Bills other customers until that holds. */
-    void awaitExactBesideLaterJobs(Job job) {
-        until("a later once has sent the receipts")
+    /** The versions keep their pushes in different tables, so these have no common order. */
+    void awaitExactInAnyOrder(Job job) {
+        until(job + " has its receipts")
+                .untilAsserted(() -> assertThat(receiptsOf(job))
+                        .isNotEmpty()
+                        .containsExactlyInAnyOrderElementsOf(billed(job.customer)));
+    }
+
+    private List<String> receiptsOf(Job job) throws SQLException {
+        List<String> receipts = new ArrayList<>(receipts());
+        receipts.retainAll(sql("SELECT id FROM orders WHERE customer = ?", job.customer));
+        return receipts;
+    }
+
+    /** Pushes jobs until each of two running workers has finished one, and returns these jobs. */
+    List<Job> billUntilBothVersionsHaveWorked() {
+        List<Job> jobs = new ArrayList<>();
+        Set<String> versions = new HashSet<>();
+        until("both workers have finished a job")
                 .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() -> {
-                    awaitDone(push(1, false));
-                    assertExact(job);
+                .until(() -> {
+                    for (Job job : List.of(push(2, false), push(2, false))) {
+                        awaitDone(job);
+                        jobs.add(job);
+                        // Only the previous release stores pushes in ftq_once.
+                        versions.add(
+                                sql(
+                                                        "SELECT name FROM ftq_once WHERE job_key LIKE ? AND name LIKE 'ftq.pushes %'",
+                                                        job.id + "@%")
+                                                .isEmpty()
+                                        ? "new"
+                                        : "old");
+                    }
+                    return versions.size() == 2;
                 });
+        return jobs;
     }
 
     void assertNoDoubles() throws SQLException {
@@ -181,7 +169,7 @@ final class BillingRun implements AutoCloseable {
         assertThat(receipts()).doesNotHaveDuplicates().isSubsetOf(sql("SELECT id FROM orders WHERE bills = 1"));
     }
 
-    Job push(int orders, boolean rereads) throws SQLException {
+    private Job push(int orders, boolean rereads) throws SQLException {
         customers++;
         for (int i = 0; i < orders; i++) {
             sql("INSERT INTO orders VALUES (?, ?, 0)", customers * 1_000 + i, customers);
@@ -214,7 +202,10 @@ final class BillingRun implements AutoCloseable {
     }
 
     private ConditionFactory until(String what) {
-        return await(what + "; see " + log).failFast("the worker has exited; see " + log, () -> !worker.isAlive());
+        return await(what + "; see " + log)
+                .failFast(
+                        "a worker has exited; see " + log,
+                        () -> !workers.stream().allMatch(Process::isAlive));
     }
 
     @Override
@@ -223,9 +214,7 @@ final class BillingRun implements AutoCloseable {
         try (node;
                 database;
                 proxy) {
-            if (worker != null) {
-                worker.destroyForcibly().onExit().join();
-            }
+            workers.forEach(worker -> worker.destroyForcibly().onExit().join());
         }
     }
 }

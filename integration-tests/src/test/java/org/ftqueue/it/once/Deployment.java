@@ -78,21 +78,27 @@ record Deployment(
         return List.of(common + "_a", common + "_b");
     }
 
-    /** Makes the tenants' schemas and the worker's user. */
-    void install(DataSource admin) throws SQLException {
+    /** Makes the tenants' schemas and the worker's user, in a database that has FTQueue's tables. */
+    void install(DataSource admin, String adminUrl) throws SQLException {
         String home = postgres ? "public" : "shop";
         String user = postgres ? "biller" : "biller@'127.0.0.1'";
-        Once.createTable(admin);
-        Once.removeDatabase(admin);
         Sql.run(admin, "DROP USER IF EXISTS " + user);
         Sql.run(admin, "CREATE USER " + user);
         for (String tenant : tenants()) {
             Sql.run(admin, "CREATE SCHEMA " + tenant);
             Sql.run(admin, "CREATE TABLE " + tenant + ".account AS SELECT 0 + 0 AS balance");
-            Sql.run(
-                    admin,
-                    "CREATE TABLE " + tenant + ".ftq_once (LIKE " + home + ".ftq_once"
-                            + (postgres ? " INCLUDING ALL)" : ")"));
+            if (tenancy == Tenancy.ROUTER) {
+                // A pool with a URL of its own is a database of its own, with an outbox.
+                try (HikariDataSource target = pool(urlOf(adminUrl, tenant))) {
+                    Once.createTable(target);
+                    Once.removeDatabase(target);
+                }
+            } else {
+                Sql.run(
+                        admin,
+                        "CREATE TABLE " + tenant + ".ftq_once (LIKE " + home + ".ftq_once"
+                                + (postgres ? " INCLUDING ALL)" : ")"));
+            }
         }
         for (String schema : Stream.concat(Stream.of(home), tenants().stream()).toList()) {
             String tables = postgres ? "ALL TABLES IN SCHEMA " + schema : schema + ".*";
@@ -101,6 +107,18 @@ record Deployment(
                 Sql.run(admin, "GRANT USAGE ON SCHEMA " + schema + " TO " + user);
             }
         }
+    }
+
+    private String urlOf(String url, String tenant) {
+        return postgres ? url + "&currentSchema=" + tenant : url.replace("/shop", "/" + tenant);
+    }
+
+    private HikariDataSource pool(String url) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(url);
+        pool.setMinimumIdle(0);
+        pool.setTransactionIsolation(isolation);
+        return pool;
     }
 
     static WorkOptions options() {
@@ -132,7 +150,7 @@ record Deployment(
             String url = leastRights ? adminUrl.replaceAll("user=\\w+", "user=biller") : adminUrl;
             pools.put("", pool(url));
             for (String each : tenancy == Tenancy.ROUTER ? tenants() : List.<String>of()) {
-                pools.put(each, pool(postgres ? url + "&currentSchema=" + each : url.replace("/shop", "/" + each)));
+                pools.put(each, pool(urlOf(url, each)));
             }
             database = (DataSource) Proxy.newProxyInstance(
                     getClass().getClassLoader(),
@@ -143,17 +161,6 @@ record Deployment(
             named.addAll(tenancy == Tenancy.ROUTER ? pools.values() : List.of(database));
             Stream.generate(SQLiteDataSource::new).limit(otherDatabases).forEach(named::add);
             named.forEach(Once::addDatabase);
-            if (tenancy == Tenancy.SWITCHING) {
-                Once.addDatabase(database, tenants().get(0).replace("_a", "_*"));
-            }
-        }
-
-        private HikariDataSource pool(String url) {
-            HikariDataSource pool = new HikariDataSource();
-            pool.setJdbcUrl(url);
-            pool.setMinimumIdle(0);
-            pool.setTransactionIsolation(isolation);
-            return pool;
         }
 
         private Connection connect() throws SQLException {

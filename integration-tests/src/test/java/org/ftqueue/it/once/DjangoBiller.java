@@ -13,7 +13,6 @@ import org.ftqueue.it.upgrade.Release;
 record DjangoBiller(DjangoProject project) implements Biller {
     private static final String SETTINGS = """
             TASKS = {"default": {"BACKEND": "ftqueue.django.Backend", "QUEUES": []}}
-            FTQUEUE_ONCE_KEEP = 60
             """;
 
     private static final String TASKS = """

@@ -44,7 +44,7 @@ final class JdbcBiller implements Biller {
         try (HikariDataSource pool = new HikariDataSource();
                 FtqClient client = FtqClient.connect()) {
             pool.setJdbcUrl(arguments[0]);
-            pool.setMaximumPoolSize(2);
+            pool.setMaximumPoolSize(3);
             Once.createTable(pool);
             client.work(WorkOptions.of("billing").withLease(Duration.ofSeconds(3)), item -> billAll(pool, item))
                     .run();
@@ -55,7 +55,7 @@ final class JdbcBiller implements Biller {
         String[] words = item.text().split(" ");
         String query = "SELECT id FROM orders WHERE customer = ? AND (bills = 0 OR ?) ORDER BY id";
         for (String order : Sql.run(database, query, Integer.valueOf(words[0]), Boolean.valueOf(words[1]))) {
-            Once.in(database).withKeep(Duration.ofMinutes(1)).run(item, "bill " + order, transaction -> {
+            Once.run(database, item, "bill " + order, transaction -> {
                 Sql.run(transaction, "UPDATE orders SET bills = bills + 1 WHERE id = ?", Integer.valueOf(order));
                 item.push("receipts", "order-" + order);
                 return null;

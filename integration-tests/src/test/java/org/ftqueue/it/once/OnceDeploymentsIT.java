@@ -16,20 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import java.util.logging.StreamHandler;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.Tier;
-import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
-import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueRef;
@@ -50,12 +44,10 @@ import org.ftqueue.outbox.Sql;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.sqlite.SQLiteDataSource;
 
 /** One billing job with a plain transaction and with once: with a schema for each tenant, least rights, a bounded queue, and in generated {@link Deployment}s. */
 class OnceDeploymentsIT {
@@ -68,14 +60,6 @@ class OnceDeploymentsIT {
 
     private final HikariDataSource pool = new HikariDataSource();
     private final String schema = "tenant_" + UUID.randomUUID().toString().replace("-", "");
-    private final Logger logger = Logger.getLogger("org.ftqueue");
-    private final List<String> log = new CopyOnWriteArrayList<>();
-    private final StreamHandler toLog = new StreamHandler() {
-        @Override
-        public synchronized void publish(LogRecord line) {
-            log.add(line.getMessage());
-        }
-    };
     private DataSource tenants;
     private String url;
     private FtqClient bob;
@@ -92,6 +76,8 @@ class OnceDeploymentsIT {
                 ftq("access key bob").strip());
         ftq("access grant bob take,push,read jobs");
         ftq("access grant bob take,push,read mail");
+        ftq("access grant bob push mial");
+        ftq("access grant bob read,push,take,manage ftq.outbox.*");
     }
 
     @AfterAll
@@ -147,12 +133,10 @@ class OnceDeploymentsIT {
         ftq("queue create jobs");
         ftq("queue create mail");
         bob = connect();
-        logger.addHandler(toLog);
     }
 
     @AfterEach
     void close() {
-        logger.removeHandler(toLog);
         bob.close();
         Once.removeDatabase(tenants);
         pool.close();
@@ -188,20 +172,24 @@ class OnceDeploymentsIT {
         }
     }
 
-    /** Leaves what a kill leaves: commits, and none of their pushes. */
-    private ItemId crashAfter(int orders) throws Exception {
-        ItemId job = push("bill");
-        crashAfter(item -> bill(item, orders, true));
-        return job;
-    }
-
-    private static void crashAfter(WorkHandler handler) throws Exception {
+    /** Leaves what a kill leaves: commits, and their pushes in the outbox. */
+    private void crashAfter(int orders) throws Exception {
+        push("bill");
         ftq("queue destroy mail --force --yes");
         runOne(item -> {
-            handler.handle(item);
+            bill(item, orders, true);
             throw new IOException("on purpose");
         });
         ftq("queue create mail");
+    }
+
+    /** Runs a worker without jobs until its relay has left so many rows. */
+    private void relayUntil(int rowsLeft) {
+        try (FtqClient client = connect()) {
+            client.work("jobs", item -> {});
+            await().untilAsserted(() ->
+                    assertThat(Sql.run(tenants, "SELECT id FROM ftq_outbox")).hasSize(rowsLeft));
+        }
     }
 
     private ItemId push(String body) {
@@ -227,6 +215,7 @@ class OnceDeploymentsIT {
     }
 
     private void assertBilled() throws SQLException {
+        relayUntil(0);
         assertThat(receipts()).isEqualTo(numbers(ORDERS));
         assertThat(Sql.run(tenants, "SELECT balance FROM " + schema + ".account"))
                 .containsExactly("" + ORDERS);
@@ -234,6 +223,7 @@ class OnceDeploymentsIT {
         Sql.run(tenants, "UPDATE " + schema + ".account SET balance = 0");
     }
 
+    /** The tenant's schema has an outbox too, which no relay serves. */
     @ParameterizedTest
     @MethodSource("vendors")
     void aTenantGetsItsReceiptsAfterACrash(String vendor) throws Exception {
@@ -247,29 +237,8 @@ class OnceDeploymentsIT {
         assertBilled();
 
         crashAfter(ORDERS);
-        Once.addDatabase(tenants, schema.substring(0, 20) + "*");
         runOne(item -> {});
         assertBilled();
-    }
-
-    @ParameterizedTest
-    @MethodSource("vendors")
-    void aWorkerSweepsOnlyNamedSchemasAlsoBesideManyDatabases(String vendor) throws Exception {
-        deploy(vendor);
-        ftq("queue cancel jobs " + crashAfter(3));
-        List<DataSource> others =
-                Stream.<DataSource>generate(SQLiteDataSource::new).limit(9).toList();
-        try (Worker idle = bob.work("jobs", item -> {})) {
-            OnceScenario.sweepAsWorkers();
-            assertThat(receipts()).isEmpty();
-            Once.addDatabase(tenants, schema);
-            others.forEach(Once::addDatabase);
-            OnceScenario.sweepAsWorkers();
-            assertThat(receipts()).isEqualTo(numbers(3));
-            assertThat(idle.ended()).isNotDone();
-        } finally {
-            others.forEach(Once::removeDatabase);
-        }
     }
 
     @ParameterizedTest
@@ -283,8 +252,6 @@ class OnceDeploymentsIT {
         try (consumer) {
             runOne(item -> bill(item, 510, true));
             assertThat(jobsLeft()).isZero();
-            await().atMost(TIMEOUT)
-                    .until(() -> log.stream().anyMatch(line -> line.contains("ftqueue.once.schemas=" + schema)));
             await().atMost(TIMEOUT).until(() -> received.size() >= 510);
         }
         assertThat(received).isEqualTo(numbers(510));
@@ -300,7 +267,9 @@ class OnceDeploymentsIT {
         Deployment deployment = Deployment.of(seed);
         System.out.println(deployment);
         deploy(deployment.postgres() ? "postgresql" : "mysql");
-        deployment.install(tenants);
+        deployment.install(tenants, pool.getJdbcUrl());
+        // Only the program may relay, with its own rights.
+        Once.removeDatabase(tenants);
         if (deployment.bounded()) {
             ftq("queue set mail --max-items " + Deployment.ORDERS);
         }
@@ -317,7 +286,7 @@ class OnceDeploymentsIT {
             ItemId killed = kill(deployment);
             if (deployment.cancelled()) {
                 ftq("queue cancel jobs " + killed);
-                sweepUntil(deployment, () -> received.size() >= deployment.killedAfter());
+                relayUntil(deployment, () -> received.size() >= deployment.killedAfter());
                 left = deployment.tenants();
             }
             assertThat(billAll(deployment, true, left, received))
@@ -354,12 +323,12 @@ class OnceDeploymentsIT {
         return job;
     }
 
-    private void sweepUntil(Deployment deployment, Callable<Boolean> sent) {
+    private void relayUntil(Deployment deployment, Callable<Boolean> sent) {
         Deployment.Program program = deployment.new Program(pool.getJdbcUrl());
         try (program;
                 FtqClient client = connect()) {
             client.work("jobs", item -> {});
-            await("the sweep in " + deployment).atMost(TIMEOUT).until(sent);
+            await("the relay in " + deployment).atMost(TIMEOUT).until(sent);
         }
     }
 
@@ -381,6 +350,7 @@ class OnceDeploymentsIT {
                         .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }
         }
+        relayUntil(deployment, () -> received.size() >= 2 * Deployment.ORDERS);
         await().atMost(TIMEOUT).until(() -> !ftq("queue items mail -o json").contains("idempotencyKey"));
         List<Object> outcome = new ArrayList<>();
         for (String tenant : deployment.tenants()) {
@@ -392,107 +362,55 @@ class OnceDeploymentsIT {
         return outcome;
     }
 
-    /** Pushes that leave no space for their serial are stored as below level 7. */
-    @Test
-    void aSkippedCallWithAnOwnKeyIsLogged() throws Exception {
-        deploy("postgresql");
-        WorkHandler charge = item -> Once.in(tenants).withKey(item.text()).run(item, "charge", connection -> {
-            Stream.of("a", "b")
-                    .forEach(letter -> item.push("mail", letter.repeat(Envelope.MAX_COMMAND_BYTES / 2 - 2_000)));
-            return null;
-        });
-        for (String key : List.of("repeated", "skipped")) {
-            push(key);
-            crashAfter(charge);
-            runOne(key.equals("repeated") ? charge : item -> {});
-        }
-        assertThat(log)
-                .filteredOn(line -> line.contains("may end without"))
-                .singleElement()
-                .asString()
-                .endsWith(" skipped");
-    }
-
-    /** As {@code misspelt.py}. The pushes of the large job do not fit into its acknowledgement. */
+    /** As {@code misspelt.py}. */
     private void misspell(WorkItem item) throws Exception {
-        if (item.text().equals("large")) {
-            pushOnce(item, "large", "mial", "a".repeat(600_000));
-            item.push("mail", "a".repeat(600_000));
+        for (String number : numbers(ORDERS)) {
+            Once.run(tenants, item, number, connection -> {
+                item.push(number.equals("2") ? "mial" : "mail", number);
+                return null;
+            });
         }
-        for (String number : numbers(item.text().equals("bill") ? ORDERS : 0)) {
-            pushOnce(item, number, number.equals("2") ? "mial" : "mail", number);
-        }
-    }
-
-    private void pushOnce(WorkItem item, String name, String queue, String body) throws Exception {
-        Once.run(tenants, item, name, connection -> {
-            item.push(queue, body);
-            return null;
-        });
     }
 
     @ParameterizedTest
     @MethodSource("vendorsAndLanguages")
-    void aMisspeltQueueTakesNoSlotAndIsRepaired(String vendor, String language) throws Exception {
+    void aMisspeltQueueHoldsOnlyItsOwnRowAndIsRepaired(String vendor, String language) throws Exception {
         deploy(vendor);
         push("bill");
-        ItemId large = push("large");
-        push("healthy");
         if (language.equals("java")) {
-            repair(
-                    large,
-                    bob.work(WorkOptions.of("jobs").withCount(3), this::misspell)
-                            .ended());
-            return;
+            runOne(this::misspell);
+        } else {
+            misspellInPython();
         }
+        assertThat(jobsLeft()).isZero();
+        relayUntil(1);
+        assertThat(receipts())
+                .isEqualTo(numbers(ORDERS).stream()
+                        .filter(number -> !number.equals("2"))
+                        .toList());
+        assertThat(ftq("outbox unsent -o json --database " + url)).containsOnlyOnce("[\"mial\"]");
+
+        ftq("queue create mial");
+        relayUntil(0);
+        assertThat(ftq("queue pop mial --count 9 -o plain")).isEqualTo("2\n");
+    }
+
+    private void misspellInPython() throws Exception {
         ProcessBuilder command = new Python(System.getProperty("ftq.fastapi", "python3"), false)
                 .command(
-                        Path.of("src/test/jobs/misspelt.py").toAbsolutePath().toString(),
-                        url.replace("mysql:", "mysql+pymysql:").replace("postgresql:", "postgresql+psycopg:"),
-                        "3");
+                        "src/test/jobs/misspelt.py",
+                        url.replace("mysql:", "mysql+pymysql:").replace("postgresql:", "postgresql+psycopg:"));
         command.environment().putAll(asBob);
         Process worker = command.redirectErrorStream(true)
                 .redirectOutput(Path.of("target/misspelt.log").toFile())
                 .start();
         try {
-            repair(large, worker.onExit());
+            assertThat(worker.onExit()
+                            .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                            .exitValue())
+                    .isZero();
         } finally {
             worker.destroyForcibly();
         }
-    }
-
-    private void repair(ItemId large, CompletableFuture<?> workerEnded) throws Exception {
-        String unsent = "outbox unsent --database " + url;
-        await("the healthy job").atMost(TIMEOUT).until(() -> jobsLeft() == 2);
-        await("the calls before the refused one")
-                .atMost(TIMEOUT)
-                .until(() -> ftq(unsent + " -o plain").lines().count() == 99);
-        assertThat(bob.status(QueueRef.of(Label.of("jobs")), large).join().state())
-                .isEqualTo(ItemState.LEASED);
-        assertThat(receipts()).containsExactly("0", "1");
-        List<String> refused = ftq(unsent + " -o plain")
-                .lines()
-                .filter(line -> line.contains("mial"))
-                .map(line -> line.substring(0, 16))
-                .toList();
-        assertThat(ftq(unsent + " -o json " + refused.get(0)))
-                .contains("\"pushesTo\":[\"mial\"]", "\"state\":\"unsent\"");
-        assertThat(node.admin()
-                        .run((unsent + " --drop " + refused.get(0)).split(" "))
-                        .err())
-                .contains("--yes");
-        assertThat(node.admin().run((unsent + " --yes --drop 7").split(" ")).err())
-                .contains("no unsent call");
-
-        ftq(unsent + " --yes --drop " + refused.get(0));
-        ftq("queue cancel jobs " + large);
-        workerEnded.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(jobsLeft()).isZero();
-        assertThat(receipts()).isEqualTo(numbers(ORDERS).subList(3, ORDERS));
-
-        ftq("queue create mial");
-        ftq(unsent + " --yes --send " + refused.get(1));
-        assertThat(ftq("queue size mial -o plain").strip()).isEqualTo("1");
-        assertThat(ftq(unsent + " -o plain")).isEmpty();
     }
 }

@@ -14,6 +14,7 @@ import org.ftqueue.client.WorkOptions;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.Sql;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterEach;
@@ -26,9 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SchemaSwitchIT {
     private final InMemoryFtq ftq = new InMemoryFtq();
     private final HikariDataSource pool = new HikariDataSource();
+    private final OutboxRelay relay = new OutboxRelay(pool, ftq.client());
     private int calls;
 
-    private void deploy(String url, boolean tenantHasTable) throws SQLException {
+    private void deploy(String url, boolean tenantHasTable) throws SQLException, InterruptedException {
         pool.setJdbcUrl(url);
         pool.setMaximumPoolSize(1);
         OnceScenario.prepare(pool);
@@ -40,11 +42,15 @@ class SchemaSwitchIT {
             Sql.run(pool, "CREATE TABLE acme.ftq_once (LIKE ftq_once" + (postgres ? " INCLUDING ALL)" : ")"));
         }
         ftq.create("next");
+        Once.addDatabase(pool, relay);
+        relay.start();
+        relay.awaitStart();
         ftq.push("jobs", "a");
     }
 
     @AfterEach
     void close() {
+        relay.close();
         ftq.close();
         Once.removeDatabase(pool);
         pool.close();
@@ -53,6 +59,7 @@ class SchemaSwitchIT {
     /** Each first delivery fails after its once. */
     private void work(String switching, boolean throwsAtFirst) {
         WorkHandler handler = item -> {
+            OnceScenario.asInAWorker(item);
             Once.run(pool, item, "book", connection -> {
                 Sql.run(connection, switching);
                 item.push("next", book(connection, 5));
@@ -74,9 +81,10 @@ class SchemaSwitchIT {
         ftq.runDueJobs();
     }
 
-    private void assertOneCredit() throws SQLException {
+    private void assertOneCredit() throws SQLException, InterruptedException {
         assertThat(Sql.run(pool, "SELECT balance FROM acme.account")).containsExactly("5");
         assertThat(Sql.run(pool, "SELECT balance FROM public.account")).containsExactly("0");
+        relay.flush();
         assertThat(ftq.texts("next")).containsExactly("5");
     }
 
@@ -105,14 +113,14 @@ class SchemaSwitchIT {
             own.setMaximumPoolSize(1);
             own.setConnectionInitSql("SET search_path = public; COMMIT");
             own.setAutoCommit(autoCommit);
-            ftq.client()
-                    .work(
-                            "jobs",
-                            item -> Once.inNamed(own).run(item, "book", connection -> {
-                                Sql.run(connection, "SET search_path = acme");
-                                item.push("next", book(connection, 5));
-                                return null;
-                            }));
+            ftq.client().work("jobs", item -> {
+                OnceScenario.asInAWorker(item);
+                Once.inNamed(own).run(item, "book", connection -> {
+                    Sql.run(connection, "SET search_path = acme");
+                    item.push("next", book(connection, 5));
+                    return null;
+                });
+            });
             ftq.runDueJobs();
             assertOneCredit();
             assertThat(Sql.run(own, "SHOW search_path")).containsExactly("public");
@@ -192,6 +200,7 @@ class SchemaSwitchIT {
         assertThat(Sql.run(pool, "SELECT DATABASE()")).containsExactly("shop");
         assertThat(Sql.run(pool, "SELECT count(*) FROM ftq_once")).containsExactly("0");
         assertThat(Sql.run(pool, "SELECT balance FROM acme.account")).containsExactly("0");
+        relay.flush();
         assertThat(ftq.texts("next")).isEmpty();
     }
 }

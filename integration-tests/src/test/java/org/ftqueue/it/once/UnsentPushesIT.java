@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.Tier;
@@ -20,12 +21,13 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.WorkOptions;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ConfigPorts;
-import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.release.Releases;
@@ -34,6 +36,7 @@ import org.ftqueue.it.terminal.UserEnvironment;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
+import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -46,6 +49,8 @@ import org.sqlite.SQLiteDataSource;
 /**
  * Workers of this build send the pushes that crashed workers of a release have left in {@code ftq_once}, and repeat none that the
  * cluster has. The label of a queue tells where the cluster has the serials of its job, and which worker has written the rows.
+ *
+ * <p>Each recorded job has called once twice, and its worker has crashed before it sent the second push. The database has no outbox.
  */
 class UnsentPushesIT {
     private static final List<String> RUN_AGAIN = List.of("snapshot.java", "log.python");
@@ -58,18 +63,22 @@ class UnsentPushesIT {
     private Path files;
 
     private FtqNode node;
+    private final SQLiteDataSource database = new SQLiteDataSource();
     private Process worker;
 
-    /** The second tier takes only the last release. */
+    /** These releases stored pushes there. The second tier takes only the last. */
     static Stream<Arguments> releasesAndLanguages() {
+        List<Release> releases =
+                Tier.sized(List.of(Release.V0_9_0), List.of(Release.V0_7_0, Release.V0_8_0, Release.V0_9_0));
         return Releases.files("serials.txt").stream()
                 .map(Path::getParent)
-                .filter(release -> Tier.sized(release.endsWith(Release.PREVIOUS.toString()), true))
+                .filter(folder -> releases.stream().anyMatch(release -> folder.endsWith(release.toString())))
                 .flatMap(release -> Stream.of(Arguments.of(release, "java"), Arguments.of(release, "python")));
     }
 
     @AfterEach
     void stop() throws InterruptedException {
+        Once.removeDatabase(database);
         if (worker != null) {
             worker.destroyForcibly().waitFor();
         }
@@ -92,7 +101,12 @@ class UnsentPushesIT {
                         .join();
             }
 
-            startWorker(language, nodes);
+            // Rows go when a worker starts or ends after their job has ended, and otherwise only each minute.
+            if (language.equals("java")) {
+                startJavaWorkers(nodes, client);
+            } else {
+                startPythonWorkers(nodes);
+            }
 
             Awaitility.await("the pushes; the worker's log is in " + files)
                     .atMost(Waits.TIMEOUT)
@@ -111,34 +125,40 @@ class UnsentPushesIT {
         }
         Path file = files.resolve("cluster.yaml");
         ConfigPorts.renew(file);
-        new InProcessFtq(UserEnvironment.at(files.resolve("home")))
-                .done("node", "readdress", "--id=n1", "--yes", "--config=" + file);
+        InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(files.resolve("home")));
+        ftq.done("node", "readdress", "--id=n1", "--yes", "--config=" + file);
         ClusterConfig config = ClusterConfigFile.read(file);
         NodeConfig only = config.nodes().get(0);
         node = FtqNode.start(config, only.id(), StartMode.REFUSE, line -> {});
-        return List.of(new NodeAddress(only.host(), only.binaryPort()));
+        List<NodeAddress> nodes = List.of(new NodeAddress(only.host(), only.binaryPort()));
+        ftq.done("--connect", NodeAddress.join(nodes), "cluster", "upgrade");
+        return nodes;
     }
 
     /** This machine's clock may be behind the one that wrote them. */
     private void makeRowsDue() throws SQLException {
-        SQLiteDataSource database = new SQLiteDataSource();
         database.setUrl("jdbc:sqlite:" + files.resolve("once.sqlite"));
         Sql.run(database, "UPDATE ftq_once SET check_at_ms = ? WHERE check_at_ms > ?", UNCONFIRMED, UNCONFIRMED);
     }
 
-    private void startWorker(String language, List<NodeAddress> nodes) throws IOException {
-        ProcessBuilder program = language.equals("python")
-                ? Python.withSources().command("src/test/release/owe.py")
-                : new ProcessBuilder(
-                        Distribution.javaExecutable().toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dftq.jvm=owing",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        OwingWorker.class.getName());
-        program.command().addAll(List.of(files.resolve("once.sqlite").toString(), "finish"));
+    /** The second worker ends with its client. */
+    private void startJavaWorkers(List<NodeAddress> nodes, FtqClient client) throws Exception {
+        Once.addDatabase(database);
+        WorkOptions options = WorkOptions.of(QUEUES.toArray(String[]::new));
+        WorkHandler finish = item -> Once.run(database, item, "other", connection -> null);
+        try (FtqClient first = FtqClient.connect(ClientOptions.of(nodes))) {
+            first.work(options.withCount(RUN_AGAIN.size()), finish).ended().get(Waits.SECONDS, TimeUnit.SECONDS);
+        }
+        client.work(options, finish);
+    }
+
+    private void startPythonWorkers(List<NodeAddress> nodes) throws IOException {
+        ProcessBuilder program = Python.withSources()
+                .command(
+                        nodes,
+                        "src/test/jobs/finish.py",
+                        files.resolve("once.sqlite").toString());
         program.command().addAll(QUEUES);
-        program.environment().put("FTQ_CONNECT", NodeAddress.join(nodes));
         worker = program.redirectErrorStream(true)
                 .redirectOutput(files.resolve("worker.log").toFile())
                 .start();
