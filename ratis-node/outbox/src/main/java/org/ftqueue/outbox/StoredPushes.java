@@ -188,8 +188,10 @@ public final class StoredPushes {
     void sweep(Consumer<String> problems) throws SQLException {
         long setId = cluster.setId();
         Map<String, Job> jobs = new HashMap<>();
-        List<Head> page = List.of();
-        while (setId != 0 && !(page = pageAfter(page, UNDECIDED - 1, HEX.toHexDigits(setId))).isEmpty()) {
+        String own = HEX.toHexDigits(setId);
+        for (List<Head> page = setId == 0 ? List.of() : pageAfter(List.of(), UNDECIDED - 1, own);
+                !page.isEmpty();
+                page = pageAfter(page, UNDECIDED - 1, own)) {
             SentReport report = reportOn(page);
             List<OnceTable.Due> settled = new ArrayList<>();
             List<OnceTable.Due> undecided = new ArrayList<>();
@@ -318,9 +320,12 @@ public final class StoredPushes {
     /** Returns at most so many unsent calls whose ids are accepted; none without the table. Those of a job are in the order of their commits. */
     public List<Call> list(Predicate<String> ids, int most) throws SQLException {
         List<Call> calls = new ArrayList<>();
-        boolean exists = database.autoCommitted(OnceTable::exists);
-        List<Head> page = List.of();
-        while (exists && calls.size() < most && !(page = pageAfter(page, Long.MAX_VALUE, "")).isEmpty()) {
+        if (!database.autoCommitted(OnceTable::exists)) {
+            return calls;
+        }
+        for (List<Head> page = pageAfter(List.of(), Long.MAX_VALUE, "");
+                !page.isEmpty() && calls.size() < most;
+                page = pageAfter(page, Long.MAX_VALUE, "")) {
             SentReport report = reportOn(page);
             for (int i = 0; i < page.size() && calls.size() < most; i++) {
                 if (!report.sent().get(i) && ids.test(HEX.toHexDigits(page.get(i).serial))) {
