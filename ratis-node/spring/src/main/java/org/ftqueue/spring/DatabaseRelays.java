@@ -2,6 +2,7 @@ package org.ftqueue.spring;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,13 +135,17 @@ final class DatabaseRelays implements AutoCloseable {
         }
     }
 
-    /** Leaves out the targets that have no outbox of their own. Blocks. */
+    /** Leaves out the further targets that are replicas or down. Blocks. */
     Backlog backlog() throws SQLException {
-        Backlog sum = new Backlog(0, Duration.ZERO);
+        Backlog sum = targets.containsValue(main) ? main.relay().backlog() : new Backlog(0, Duration.ZERO);
         for (Target target : all()) {
-            if (target.equals(main) || target.relay().findTables()) {
-                Backlog own = target.relay().backlog();
-                sum = new Backlog(sum.rows() + own.rows(), own.age().compareTo(sum.age()) > 0 ? own.age() : sum.age());
+            try {
+                if (!target.equals(main) && target.relay().findTables()) {
+                    Backlog own = target.relay().backlog();
+                    sum = new Backlog(sum.rows() + own.rows(), Collections.max(List.of(sum.age(), own.age())));
+                }
+            } catch (SQLException reportedByTheRelay) {
+                // The gauges of the other tenants must go on.
             }
         }
         return sum;

@@ -114,6 +114,7 @@ class TenantDatabasesTest {
             order(context, "new");
             assertThat(awaitJobs(3)).containsExactlyInAnyOrder("before the start", "acme", "new");
             assertThat(context.getBean(HealthCheck.class).check().details()).isEmpty();
+            await().until(() -> context.getBean(JobOutbox.class).backlog().rows() == 0);
         });
     }
 
