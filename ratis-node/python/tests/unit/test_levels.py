@@ -9,7 +9,6 @@ from ftqueue import PermanentFailureError, Reason, RejectedError
 from ftqueue._tasks._task_queues import TaskQueues
 from ftqueue._wire import _codec
 from ftqueue._worker import _level
-from ftqueue._worker._once import owed, sweeper
 from tests import LIMIT, eventually
 from tests.unit.fake import SAY_NOTHING, rejection
 from tests.unit.test_worker import ACK, GIVE_BACK, TAKE, WithEndlessQueue
@@ -107,15 +106,6 @@ class LevelWaitTest(WithEndlessQueue):
             self.fake.level = 9
             self.assertTrue(ended.result(LIMIT))
         self.assertEqual((logged.output, prepared.call_count), ([TOO_LOW], 1))
-
-    def test_the_first_sweep_follows_the_raise(self):
-        answers = [RejectedError(Reason.NOT_YET, "no")] * 3 + [None]
-        with (
-            mock.patch.object(owed, "read_report", side_effect=answers) as read,
-            mock.patch.multiple(sweeper, _BELOW_THE_LEVEL_SECONDS=0.001, _PAUSE_SECONDS=10 * LIMIT),
-            sweeper.Sweeper(lambda: ["a database"], self.client),
-        ):
-            eventually(lambda: read.call_count == len(answers))
 
 
 class RefusedJobTest(WithEndlessQueue):

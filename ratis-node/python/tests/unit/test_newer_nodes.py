@@ -7,7 +7,7 @@ from unittest import mock
 from ftqueue import MissingRight, Reason, RejectedError, commands
 from ftqueue._wire import _codes, _details
 from ftqueue._wire._codec import frame, sized
-from ftqueue._worker._once import restore
+from ftqueue._worker._once import stored
 from tests import LIMIT, eventually
 from tests.unit.fake import WithFakeNodes, rejection
 
@@ -58,9 +58,9 @@ class CodesTest(unittest.TestCase):
         missing = b"\x22" + sized(2, b"ann") + sized(1, b"audit") + b"\2" + sized(1, b"q")
         self.assertEqual(_details.decode(missing + NEW + b"\x25\0\1\0\1"), (MissingRight("ann", "audit", "q"), 0))
 
-    def test_the_scan_after_a_restore_drops_no_pushes_for_a_new_reason(self):
-        head = mock.Mock(**{"read_state.side_effect": RejectedError(Reason.UNKNOWN, "new")})
-        self.assertRaises(RejectedError, restore._is_in_backup, None, head)
+    def test_the_sweep_takes_no_job_for_ended_for_a_new_reason(self):
+        cluster = mock.Mock(**{"_execute.side_effect": RejectedError(Reason.UNKNOWN, "new")})
+        self.assertRaises(RejectedError, stored._will_run, cluster, mock.Mock(job="1-1@1 q"))
 
 
 class ConnectionTest(WithFakeNodes):
