@@ -13,6 +13,7 @@ from uuid import UUID
 
 from ftqueue import (
     Cancelled,
+    DueTooLate,
     Failure,
     GroupFull,
     Item,
@@ -127,6 +128,7 @@ class GoldenTest(unittest.TestCase):
             Moved(),
             Cancelled(),
             LargeGroup(),
+            DueTooLate(),
             None,
         ]
         with_steps = {(None, 2), (MissingRight("ann", "push", "q"), 1), (QueueFull("q'", False, 0, 2, 3), 2)}
