@@ -1,6 +1,6 @@
 """Lets Java's tests of the outbox drive Python's relay; see `PythonRelays`. Run it with the drivers for PostgreSQL and MySQL.
 
-Each side calls the other with lines of JSON. The relay uses a real driver, and gets its cluster and its clock from the test.
+Each side calls the other with lines of JSON. The relay uses a real driver, and gets its cluster, its clock and its log from the test.
 """
 
 import importlib
@@ -110,11 +110,15 @@ def serve(message):
         number, call = message["relay"], message["call"]
         write(answers=message["id"], value=CALLS[call](relays[number]) if call in CALLS else create(number, call == "watched"))
     except Exception as error:
-        logging.debug("%s has failed", message, exc_info=True)
         write(answers=message["id"], error=str(error))
 
 
-logging.basicConfig(level=logging.INFO)
+class JavaLog(logging.Handler):
+    def emit(self, record):
+        ask(min(relays), record.levelname, record.getMessage())
+
+
+logging.basicConfig(level=logging.INFO, handlers=[JavaLog()])
 pool = ThreadPoolExecutor(64)
 for line in sys.stdin:
     if "answers" in (received := json.loads(line)):

@@ -112,7 +112,7 @@ class Connection:
         self._opened.close()
         self._inode = os.stat(self._file).st_ino
         own = sqlite3.connect(
-            Path(self._file).as_uri() + "?mode=rw", 0.02, isolation_level=None, check_same_thread=False, uri=True
+            Path(self._file).as_uri() + "?mode=rw", timeout=0.02, isolation_level=None, check_same_thread=False, uri=True
         )
         self._opened.callback(own.close)
         return own

@@ -2,9 +2,11 @@ package org.ftqueue.it.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.ftqueue.it.outbox.ServerOutboxCases.proxy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -40,9 +43,22 @@ import org.junit.jupiter.api.io.TempDir;
 class MixedRelaysIT {
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
 
-    /** Java's, Python's, and Python's under gevent. */
-    private final Process[] relays = new Process[3];
+    /** What a relay does to itself in one of its first rounds. */
+    private enum Fate {
+        /** Between its push and its delete. */
+        KILL,
+        /** Between its read and its push. */
+        STOP,
+        NONE
+    }
 
+    private enum Kind {
+        JAVA,
+        PYTHON,
+        GEVENT
+    }
+
+    private final List<Process> relays = new ArrayList<>();
     private final AtomicInteger committed = new AtomicInteger();
     private final Random random = new Random(Tier.seed());
 
@@ -54,9 +70,7 @@ class MixedRelaysIT {
     @AfterEach
     void kill() throws InterruptedException {
         for (Process relay : relays) {
-            if (relay != null) {
-                relay.destroyForcibly().waitFor();
-            }
+            relay.destroyForcibly().waitFor();
         }
     }
 
@@ -88,8 +102,13 @@ class MixedRelaysIT {
             FutureTask<Boolean> writer = new FutureTask<>(() -> write(database, writes));
             DaemonThreads.start("writer", writer);
             try {
-                for (int turn = 0; turn < relays.length * Tier.sized(1, 10); turn++) {
-                    interrupt(turn, url, client);
+                for (int turn = 0; turn < Tier.sized(1, 5); turn++) {
+                    Kind python = turn % 2 == 0 ? Kind.PYTHON : Kind.GEVENT;
+                    overtake(python, Kind.JAVA, url, client);
+                    overtake(Kind.JAVA, Kind.GEVENT, url, client);
+                    start(python, Fate.NONE, url);
+                    start(Kind.PYTHON, Fate.NONE, url);
+                    awaitProgress(client, 500);
                 }
             } finally {
                 writes.set(false);
@@ -108,36 +127,23 @@ class MixedRelaysIT {
         }
     }
 
-    /** A new relay is the active one. It is killed or frozen, and the others must go on. */
-    private void interrupt(int turn, String url, FtqClient client) throws Exception {
-        int index = turn % relays.length;
-        for (int each = 0; each < relays.length; each++) {
-            if (each != index && (relays[each] == null || !relays[each].isAlive())) {
-                relays[each] = start(each, url);
-            }
-        }
-        if (relays[index] != null) {
-            relays[index].destroyForcibly().waitFor();
-        }
-        Process active = start(index, url);
-        relays[index] = active;
-        awaitProgress(client);
-        if (turn % 2 == 0) {
-            active.destroyForcibly().waitFor();
-            awaitProgress(client);
-        } else {
-            signal(active, "-STOP");
-            // On SQLite, a frozen process can have the lock of the whole file.
-            if (!url.startsWith("jdbc:sqlite:")) {
-                awaitProgress(client);
-            }
-            signal(active, "-CONT");
-        }
+    /** Kills the earlier relays at any moment. The new one wakes up with old rows, and finds pushed ones in the table. */
+    private void overtake(Kind frozen, Kind killed, String url, FtqClient client) throws Exception {
+        kill();
+        Process survivor = start(frozen, Fate.STOP, url);
+        Path state = Path.of("/proc", String.valueOf(survivor.pid()), "status");
+        await().until(() -> Files.readString(state).contains("T (stopped)"));
+        Process other = start(killed, Fate.KILL, url);
+        await().until(() -> !other.isAlive());
+        assertThat(other.exitValue()).isEqualTo(137);
+        signal(survivor.pid(), "CONT");
+        awaitProgress(client, 10 + random.nextInt(30));
     }
 
-    private void awaitProgress(FtqClient client) {
-        int rows = committed.get() + 10 + random.nextInt(30);
-        await().pollInterval(Duration.ofMillis(3)).until(() -> client.size(JOBS).join() >= rows);
+    private void awaitProgress(FtqClient client, int newRows) {
+        int rows = committed.get() + newRows;
+        await().pollInterval(Duration.ofMillis(10))
+                .until(() -> client.size(JOBS).join() >= rows);
     }
 
     /** Writes both forms of a row, up to 500 each second. */
@@ -157,9 +163,9 @@ class MixedRelaysIT {
         return true;
     }
 
-    private Process start(int index, String url) throws IOException {
+    private Process start(Kind kind, Fate fate, String url) throws IOException {
         String script = Python.project().resolve("tests/once/relay_process.py").toString();
-        ProcessBuilder command = index == 0
+        ProcessBuilder command = kind == Kind.JAVA
                 ? new ProcessBuilder(
                         Distribution.javaExecutable().toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -167,19 +173,18 @@ class MixedRelaysIT {
                         System.getProperty("java.class.path"),
                         MixedRelaysIT.class.getName(),
                         url,
+                        fate.name(),
                         NodeAddress.join(nodes))
                 : new Python(System.getProperty("ftq.django", "python3"), false)
-                        .command(nodes, script, url, index == 1 ? "threads" : "green");
+                        .command(nodes, script, url, fate.name(), kind == Kind.PYTHON ? "threads" : "green");
         Process relay = command.redirectErrorStream(true).start();
-        relays[index] = relay;
-        assertThat(relay.inputReader().lines().peek(System.out::println).anyMatch("started"::equals))
-                .isTrue();
+        relays.add(relay);
         DaemonThreads.start("relay-log", () -> relay.inputReader().lines().forEach(System.out::println));
         return relay;
     }
 
-    private static void signal(Process relay, String signal) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("kill", signal, Long.toString(relay.pid()))
+    private static void signal(long pid, String signal) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(pid))
                         .start()
                         .waitFor())
                 .isZero();
@@ -192,14 +197,29 @@ class MixedRelaysIT {
         return pool;
     }
 
-    /** Is Java's relay. It is woken often, as in a busy worker. The arguments are the database's URL and the nodes. */
-    @SuppressWarnings("resource") // It runs until it is killed.
+    /** Is Java's relay. It is woken often, as in a busy worker. The arguments are the database's URL, its fate, and the nodes. */
     public static void main(String[] arguments) throws InterruptedException {
-        OutboxRelay relay = new OutboxRelay(
-                pool(arguments[0]), FtqClient.connect(ClientOptions.of(NodeAddress.parseList(arguments[1]))));
+        DataSource database = pool(arguments[0]);
+        Fate fate = Fate.valueOf(arguments[1]);
+        long pid = ProcessHandle.current().pid();
+        AtomicInteger count = new AtomicInteger();
+        DataSource fated = proxy(DataSource.class, (source, open, none) -> {
+            Connection real = database.getConnection();
+            AtomicBoolean stops = new AtomicBoolean();
+            return proxy(Connection.class, (connection, method, parameters) -> {
+                String sql = method.getName().equals("prepareStatement") ? (String) parameters[0] : "";
+                if (sql.contains(fate == Fate.KILL ? "DELETE" : "longest") && count.incrementAndGet() == 3) {
+                    stops.set(true);
+                }
+                if (stops.get() && (fate == Fate.KILL || method.getName().equals("close"))) {
+                    signal(pid, fate.name());
+                }
+                return method.invoke(real, parameters);
+            });
+        });
+        OutboxRelay relay =
+                new OutboxRelay(fated, FtqClient.connect(ClientOptions.of(NodeAddress.parseList(arguments[2]))));
         relay.start();
-        relay.awaitStart();
-        System.out.println("started");
         while (true) {
             Thread.sleep(50);
             relay.wake();

@@ -26,6 +26,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.it.process.Python;
+import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.Sql;
 import org.ftqueue.outbox.TestedRelay;
 import org.ftqueue.wire.DetailCodec;
@@ -36,7 +37,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Python's relays, in one child process for each interpreter, which ends with this JVM. A relay uses the test's client and clock, and connects
+ * Python's relays, in one child process for each interpreter, which ends with this JVM. A relay uses the test's client, clock and log, and connects
  * to the database of the test's DataSource. If that is a proxy, it sees each statement, and chooses its server. Thread-safe.
  */
 final class PythonRelays implements TestedRelay.Language {
@@ -178,6 +179,9 @@ final class PythonRelays implements TestedRelay.Language {
             switch (call) {
                 case "clock":
                     return clock.monotonicNanos();
+                case "INFO", "WARNING", "ERROR":
+                    System.getLogger(OutboxRelay.class.getName()).log(System.Logger.Level.valueOf(call), text);
+                    return true;
                 case "read":
                     return fieldsOf(client.read(QueueOps.decodeQuery(HEX.parseHex(text)))
                             .join()
@@ -219,6 +223,18 @@ final class PythonRelays implements TestedRelay.Language {
                 throw new IllegalStateException(answer.get("error").asString());
             }
             return answer.get("value");
+        }
+
+        @Override
+        public Pause attempt() {
+            JsonNode pause = value("attempt");
+            return new Pause(
+                    Math.round(1000 * pause.get(0).asDouble()), pause.get(1).asBoolean());
+        }
+
+        @Override
+        public boolean isActive() {
+            return value("isActive").asBoolean();
         }
 
         @Override

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Active relays and standbys. The test takes the place of their threads, in virtual time. */
-class RelayRoleTest {
+public class RelayRoleTest {
     /** A standby's longest pause, its second look, and the round. */
     private static final long STANDBY_MILLIS = 6_300;
 
@@ -61,12 +61,12 @@ class RelayRoleTest {
 
     /** A relay, and what its thread would wait for. */
     private final class Member {
-        final OutboxRelay relay;
+        final TestedRelay relay;
         long dueMillis = nowMillis;
         boolean wakes;
 
         Member(Set<String> missingRights) {
-            relay = relay(missingRights);
+            relay = language().relay(counted(), node.client(missingRights), RelayRoleTest.this::nanos);
         }
 
         void wake() {
@@ -74,11 +74,19 @@ class RelayRoleTest {
         }
     }
 
-    @BeforeEach
-    void createTables() throws SQLException {
+    protected TestedRelay.Language language() {
+        return TestedRelay.JAVA;
+    }
+
+    protected DataSource newDatabase() {
         JdbcDataSource h2 = new JdbcDataSource();
         h2.setURL("jdbc:h2:mem:roles;DB_CLOSE_DELAY=-1");
-        database = h2;
+        return h2;
+    }
+
+    @BeforeEach
+    protected void createTables() throws SQLException {
+        database = newDatabase();
         Sql.dropOutbox(database);
         new Schema(database).create();
         admin.create(Label.of("jobs")).join();
@@ -87,13 +95,13 @@ class RelayRoleTest {
     }
 
     @AfterEach
-    void close() {
+    protected void close() {
         logger.removeHandler(collector);
         node.close();
     }
 
     @Test
-    void twentyIdleRelaysCostAtMostTwiceOne() throws Exception {
+    protected void twentyIdleRelaysCostAtMostTwiceOne() throws Exception {
         join();
         int ofOne = statementsIn(100_000);
         assertThat(ofOne).isBetween(2_000, 2_020);
@@ -106,7 +114,7 @@ class RelayRoleTest {
     }
 
     @Test
-    void theActiveRelayMovesARowWithinOnePollAndWokenStandbysDoNotFight() throws Exception {
+    protected void theActiveRelayMovesARowWithinOnePollAndWokenStandbysDoNotFight() throws Exception {
         IntStream.range(0, 20).forEach(i -> join());
         pass(STANDBY_MILLIS);
         for (int row = 1; row <= 300; row++) {
@@ -119,7 +127,7 @@ class RelayRoleTest {
     }
 
     @Test
-    void aStandbyTakesOverWhenARowWaitsOrTheCheckpointIsOld() throws Exception {
+    protected void aStandbyTakesOverWhenARowWaitsOrTheCheckpointIsOld() throws Exception {
         List<Member> all = List.of(join(), join(), join(), join());
         pass(STANDBY_MILLIS);
 
@@ -146,7 +154,7 @@ class RelayRoleTest {
     }
 
     @Test
-    void aRowThatTheActiveRelayMayNotPushIsMovedByAStandbyThatMay() throws Exception {
+    protected void aRowThatTheActiveRelayMayNotPushIsMovedByAStandbyThatMay() throws Exception {
         Member permitted = join();
         Member restricted = join(Set.of("mail"));
         pass(STANDBY_MILLIS);
@@ -160,7 +168,7 @@ class RelayRoleTest {
     }
 
     @Test
-    void noStandbyTakesTheActiveRoleForRowsThatItCannotMoveEither() throws Exception {
+    protected void noStandbyTakesTheActiveRoleForRowsThatItCannotMoveEither() throws Exception {
         List<Member> all = List.of(join(), join(), join(Set.of("mail")), join());
         pass(STANDBY_MILLIS);
         commit("missing");
@@ -179,7 +187,7 @@ class RelayRoleTest {
     }
 
     @Test
-    void aRelayWithoutTheRightsOnItsQueueLogsOneErrorAndWorksAfterTheGrant() throws Exception {
+    protected void aRelayWithoutTheRightsOnItsQueueLogsOneErrorAndWorksAfterTheGrant() throws Exception {
         Set<String> missing = ConcurrentHashMap.newKeySet();
         missing.add(GuardedNode.READ);
         Member member = join(missing);
@@ -197,7 +205,7 @@ class RelayRoleTest {
     }
 
     @Test
-    void aDatabaseIsServedByAStartedRelayWithItsRightsOrByAFreshCheckpoint() throws Exception {
+    protected void aDatabaseIsServedByAStartedRelayWithItsRightsOrByAFreshCheckpoint() throws Exception {
         OutboxRelay unstarted = relay(Set.of());
         assertFault(unstarted, "no relay is known to serve this database; the remedy");
         try (OutboxRelay denied = relay(Set.of(GuardedNode.READ))) {
@@ -219,7 +227,7 @@ class RelayRoleTest {
     }
 
     @Test
-    void aRelayIsSilentAboutADatabaseWithoutTablesAndFindsThemLater() throws Exception {
+    protected void aRelayIsSilentAboutADatabaseWithoutTablesAndFindsThemLater() throws Exception {
         Sql.dropOutbox(database);
         try (OutboxRelay relay = relay(Set.of())) {
             relay.startIfUsed();
@@ -234,8 +242,8 @@ class RelayRoleTest {
     }
 
     @Test
-    void aStandbyMovesTheWaitingRowsAtItsEnd() throws Exception {
-        OutboxRelay ending = relay(Set.of());
+    protected void aStandbyMovesTheWaitingRowsAtItsEnd() throws Exception {
+        TestedRelay ending = new Member(Set.of()).relay;
         ending.start();
         OutboxCases.eventually(ending::isActive);
         join();
@@ -248,7 +256,7 @@ class RelayRoleTest {
     }
 
     @Test
-    void anIdleRelayTakesNoWriteLockOfSqlite(@TempDir Path directory) throws Exception {
+    protected void anIdleRelayTakesNoWriteLockOfSqlite(@TempDir Path directory) throws Exception {
         database = SqliteOutboxTest.sqlite(directory);
         new Schema(database).create();
         join();
@@ -275,14 +283,21 @@ class RelayRoleTest {
         }
     }
 
-    /** Each statement of a relay takes a connection. */
     private OutboxRelay relay(Set<String> missingRights) {
-        DataSource counting = (DataSource) Proxy.newProxyInstance(
+        return new OutboxRelay(counted(), node.client(missingRights), this::nanos);
+    }
+
+    private long nanos() {
+        return TimeUnit.MILLISECONDS.toNanos(nowMillis);
+    }
+
+    /** Each statement of a relay takes a connection. */
+    private DataSource counted() {
+        return (DataSource) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (source, open, none) -> {
                     statements.incrementAndGet();
                     return database.getConnection();
                 });
-        return new OutboxRelay(counting, node.client(missingRights), () -> TimeUnit.MILLISECONDS.toNanos(nowMillis));
     }
 
     private Member join() {
@@ -308,7 +323,7 @@ class RelayRoleTest {
             if (next == null) {
                 return;
             }
-            RelayRole.Pause pause = next.relay.attempt();
+            TestedRelay.Pause pause = next.relay.attempt();
             next.dueMillis = nowMillis + pause.millis();
             next.wakes = pause.endsAtWake();
         }

@@ -80,7 +80,7 @@ public class SqliteOutboxTest extends OutboxCases {
         return sqlite(directory);
     }
 
-    static DataSource sqlite(Path directory) {
+    public static DataSource sqlite(Path directory) {
         SQLiteConfig settings = new SQLiteConfig();
         settings.setSynchronous(SQLiteConfig.SynchronousMode.OFF);
         settings.setBusyTimeout(60_000);

@@ -22,6 +22,14 @@ public interface TestedRelay extends AutoCloseable {
         }
     }
 
+    /** The time until a relay's next attempt. */
+    record Pause(long millis, boolean endsAtWake) {}
+
+    /** Does one turn of the relay's thread, in its place. */
+    Pause attempt() throws InterruptedException;
+
+    boolean isActive();
+
     void start();
 
     void wake();
@@ -41,6 +49,17 @@ public interface TestedRelay extends AutoCloseable {
 
     /** Passes each call on. */
     record InJava(OutboxRelay relay) implements TestedRelay {
+        @Override
+        public Pause attempt() throws InterruptedException {
+            RelayRole.Pause pause = relay.attempt();
+            return new Pause(pause.millis(), pause.endsAtWake());
+        }
+
+        @Override
+        public boolean isActive() {
+            return relay.isActive();
+        }
+
         @Override
         public void start() {
             relay.start();

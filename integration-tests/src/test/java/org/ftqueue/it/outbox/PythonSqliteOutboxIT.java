@@ -1,0 +1,12 @@
+package org.ftqueue.it.outbox;
+
+import org.ftqueue.outbox.SqliteOutboxTest;
+import org.ftqueue.outbox.TestedRelay;
+
+/** Python's relay on SQLite. */
+class PythonSqliteOutboxIT extends SqliteOutboxTest {
+    @Override
+    protected TestedRelay.Language language() {
+        return PythonRelays.withDriversOfDjango();
+    }
+}
