@@ -1,6 +1,6 @@
 """Lets Java's tests of the outbox drive Python's relay; see `PythonRelays`. Run it with the drivers for PostgreSQL and MySQL.
 
-Each side calls the other with lines of JSON. The relay uses a real driver, and gets its cluster, its clock and its log from the test.
+Each side calls the other with lines of JSON. The relay uses a real driver, and the cluster, clock and log of the test.
 """
 
 import importlib

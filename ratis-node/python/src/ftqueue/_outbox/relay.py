@@ -110,15 +110,18 @@ class Relay:
         """Moves all rows that the cluster accepts, on this thread, and raises any failure. For tests and short programs."""
         with self._turn:
             try:
+                self._end = "overtaken"
                 self._transfer.forget(ends_pause=True)
-                self._end = "overtaken" if self._glance()[0] or self._must_refresh else "done"
+                if not self._glance()[0] and not self._must_refresh:
+                    self._end = "done"
                 while self._end != "done":
                     if self._end == "overtaken":
                         self._transfer.begin(probes=True)
                     self._round()
             finally:
+                if self._started_at is None or self._end != "done":
+                    self._table.close()
                 self._end = "done"
-                self._table.close()
 
     def _is_here(self) -> bool:
         """Unlike a thread, a greenlet survives a fork."""

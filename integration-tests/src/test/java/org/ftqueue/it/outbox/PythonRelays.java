@@ -176,36 +176,44 @@ final class PythonRelays implements TestedRelay.Language {
         }
 
         Object serve(String call, String text) throws SQLException {
-            switch (call) {
-                case "clock":
-                    return clock.monotonicNanos();
-                case "INFO", "WARNING", "ERROR":
-                    System.getLogger(OutboxRelay.class.getName()).log(System.Logger.Level.valueOf(call), text);
-                    return true;
-                case "read":
-                    return fieldsOf(client.read(QueueOps.decodeQuery(HEX.parseHex(text)))
+            return switch (call) {
+                case "clock" -> clock.monotonicNanos();
+                case "read" ->
+                    fieldsOf(client.read(QueueOps.decodeQuery(HEX.parseHex(text)))
                             .join()
                             .outcome());
-                case "submit":
-                    return fieldsOf(client.submit(QueueOps.decodeCommand(HEX.parseHex(text)))
+                case "submit" ->
+                    fieldsOf(client.submit(QueueOps.decodeCommand(HEX.parseHex(text)))
                             .join()
                             .outcome());
-                case "settings":
-                    try (Connection connection = database.getConnection();
-                            Statement statement = connection.createStatement()) {
-                        return settingsOf(statement.getConnection());
-                    }
-                case "begin":
-                    lent = database.getConnection();
-                    if (lent.getMetaData().getURL().startsWith("jdbc:sqlite:")) {
-                        return settingsOf(lent);
-                    }
-                    try (PreparedStatement statement = lent.prepareStatement(text)) {
-                        return settingsOf(statement.getConnection());
-                    }
-                default:
+                case "settings" -> settings();
+                case "begin" -> begin(text);
+                case "end" -> {
                     lent.close();
-                    return true;
+                    yield true;
+                }
+                default -> {
+                    System.getLogger(OutboxRelay.class.getName()).log(System.Logger.Level.valueOf(call), text);
+                    yield true;
+                }
+            };
+        }
+
+        private Map<String, String> settings() throws SQLException {
+            try (Connection connection = database.getConnection();
+                    Statement statement = connection.createStatement()) {
+                return settingsOf(statement.getConnection());
+            }
+        }
+
+        /** Returns the settings of the connection that the DataSource has chosen for this statement. */
+        private Map<String, String> begin(String sql) throws SQLException {
+            lent = database.getConnection();
+            if (lent.getMetaData().getURL().startsWith("jdbc:sqlite:")) {
+                return settingsOf(lent);
+            }
+            try (PreparedStatement statement = lent.prepareStatement(sql)) {
+                return settingsOf(statement.getConnection());
             }
         }
 
