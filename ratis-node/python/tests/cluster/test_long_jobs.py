@@ -5,10 +5,15 @@ import multiprocessing
 import os
 import signal
 import sqlite3
+import tempfile
 from contextlib import closing, suppress
+from functools import partial
+from unittest import mock
 
 import ftqueue
 from ftqueue import Cancelled, JobCancelledError, Progress, RejectedError, commands
+from ftqueue._outbox import relay
+from ftqueue._worker._once import known
 from tests import LIMIT
 from tests.clock import virtual_clock
 from tests.cluster.long_handlers import Job, finished
@@ -136,8 +141,7 @@ class ThreadsTest(WithJob):
 
     def test_a_cancellation_keeps_only_the_pushes_of_what_once_has_committed(self):
         async def handler(job):
-            with closing(sqlite3.connect(":memory:")) as database:
-                ftqueue.create_once_table(database)
+            with closing(connect()) as database:
                 for part in "abc":
                     job.item.once(database, part, lambda part=part: bool(job.item.push(self.results, part)))
                     if part == "b":
@@ -145,7 +149,13 @@ class ThreadsTest(WithJob):
                         self.client.cancel(self.jobs, self.id)
                     await job.checkpoint("part", part)
 
-        self.work(handler)
+        self.addCleanup((directory := tempfile.TemporaryDirectory()).cleanup)
+        connect = partial(sqlite3.connect, f"{directory.name}/shop.db", timeout=LIMIT)
+        with closing(connect()) as database:
+            ftqueue.create_once_table(database)
+        with mock.patch.dict(known._sources), mock.patch.object(relay, "DRAIN_SECONDS", LIMIT):
+            ftqueue.add_once_database(connect)
+            self.work(handler)
         self.assertEqual((self.client.pop(self.results, 9), self.outcomes()), ([b"a", b"b"], {"cancelled": 1}))
 
     def test_checkpoints_that_are_too_large_together_make_a_dead_letter(self):
