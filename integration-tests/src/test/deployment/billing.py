@@ -46,12 +46,12 @@ def bill(item_id, job):
 
 
 def calls_a_click_command(item):
-    """Ends with SystemExit(0), and never looks for an interrupt. The first version lacks the module for mail."""
+    """Never looks for an interrupt. The first version lacks the module for mail."""
     invoice = json.loads(item.body)
     if invoice["channel"] == "MAIL" and VERSION == "1":
         raise ModuleNotFoundError("No module named 'mail'")
     item.push("receipts", f"{QUEUE} {invoice['job']}")
-    bill([str(item.id), str(invoice["job"])])
+    bill([str(item.id), str(invoice["job"])], standalone_mode=False)
 
 
 async def swallows_its_cancellation(item):
