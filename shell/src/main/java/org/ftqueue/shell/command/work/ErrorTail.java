@@ -27,8 +27,11 @@ final class ErrorTail implements Printed {
     private static final List<Pattern> URL_PASSWORDS = List.of(
             Pattern.compile("://[^\\s/:\"]*+:([^\\s/\"]+)@"), Pattern.compile("(?i)[?&;]password=([^\\s&;\"']+)"));
 
-    private static final Pattern SECRET_NAME = Pattern.compile(
-            "(?i)(?!.*_(FILE|PATH|DIR|DIRECTORY)$).*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|KEY$|_PASS$|_PWD$).*");
+    private static final Pattern SECRET_NAME =
+            Pattern.compile("(?i)SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|(KEY|_PASS|_PWD)$");
+
+    /** The value says where a secret is. */
+    private static final Pattern PATH_NAME = Pattern.compile("(?i)_(FILE|PATH|DIR|DIRECTORY)$");
 
     /** Shorter values, such as 1 or false, also occur in ordinary text. */
     private static final int SHORTEST_SECRET = 6;
@@ -59,12 +62,16 @@ final class ErrorTail implements Printed {
     static List<String> secretsIn(Map<String, String> variables) {
         return variables.entrySet().stream()
                 .flatMap(variable -> Stream.concat(
-                        SECRET_NAME.matcher(variable.getKey()).matches()
+                        isNamedLikeASecret(variable.getKey())
                                 ? variable.getValue().lines()
                                 : Stream.empty(),
                         urlPasswords(variable.getValue()).map(url -> url.group(1))))
                 .filter(secret -> secret.strip().length() >= SHORTEST_SECRET)
                 .toList();
+    }
+
+    private static boolean isNamedLikeASecret(String name) {
+        return SECRET_NAME.matcher(name).find() && !PATH_NAME.matcher(name).find();
     }
 
     private static Stream<MatchResult> urlPasswords(String text) {

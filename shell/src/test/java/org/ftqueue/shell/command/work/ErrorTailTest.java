@@ -63,7 +63,7 @@ class ErrorTailTest {
                         "MYSQL_PWD", "secret-3",
                         "CLOUD_CREDENTIALS", "{\nsecret-4\n}",
                         "DATABASE_URL", "postgres://shop:secret-5@db/shop",
-                        "PWD", "/home/shop",
+                        "PWD", "/srv/shop",
                         "KEYBOARD", "german",
                         "PASSWORD_FILE", "/run/password",
                         "MAX_TOKENS", "4096")))
