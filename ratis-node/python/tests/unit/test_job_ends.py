@@ -10,6 +10,7 @@ from unittest import mock
 
 import ftqueue
 from ftqueue import WorkerFaultError, testing
+from ftqueue._connection._failures import NoRelayError
 from ftqueue._wire import _replies
 from ftqueue._worker._excuses import Excuses
 from tests import LIMIT, eventually, start_python
@@ -148,6 +149,23 @@ class JobEndsTest(WithEndlessQueue):
         runs = []
         self.fake.reply_to = long_job_comes_back
         self.assertEqual(self.work("threads", handler, parallel=2, count=5), [ACK] * 3 + [UNCOUNTED] * 2)
+
+    def test_a_missing_relay_is_uncounted_although_other_jobs_succeed(self):
+        def first_job_comes_back(command):
+            if command[0] == TAKE and self.taken >= 3:
+                self.taken = 0
+            return self.reply_to(command)
+
+        def handler(item):
+            if item.body == b"\0":
+                raise fault("broken")
+
+        self.fake.reply_to = first_job_comes_back
+        for mode in ("threads", "processes"):
+            for fault, uncounted in ((WorkerFaultError, 1), (NoRelayError, 2)):
+                with self.subTest(mode=mode, fault=fault):
+                    self.taken = 0
+                    self.assertEqual(self.work(mode, handler, count=5).count(UNCOUNTED), uncounted)
 
     def test_a_worker_that_has_finished_no_job_logs_its_faults_as_one_error(self):
         def errors(*ends):

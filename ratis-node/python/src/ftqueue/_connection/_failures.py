@@ -24,6 +24,10 @@ class MisuseError(WorkerFaultError):
     """A job has used this package wrongly. That is an ordinary failure; released versions raised the base class for it."""
 
 
+class NoRelayError(WorkerFaultError):
+    """The outbox or its relay is missing. No job can cause that, so it never uses up a delivery."""
+
+
 def is_worker_fault(raised: object) -> TypeGuard[WorkerFaultError]:
     return isinstance(raised, WorkerFaultError) and not isinstance(raised, MisuseError)
 
@@ -57,7 +61,7 @@ def portable(raised: BaseException, excusable: bool = False) -> BaseException:
     elif is_not_yet(raised):
         error = _DescribedNotYetError(describe(raised))
     elif is_worker_fault(raised):
-        return WorkerFaultError(describe(raised))
+        return (NoRelayError if isinstance(raised, NoRelayError) else WorkerFaultError)(describe(raised))
     else:
         error = (_ExcusableError if excusable or isinstance(raised, ImportError) else DescribedError)(describe(raised))
     error.stack, error.frames, error.after = stack_of(raised), _frames_of(raised), retry_delay(raised)

@@ -11,7 +11,16 @@ from typing import Any, Protocol
 
 from .. import commands
 from .._connection._engine import Engine
-from .._connection._failures import DescribedError, describe, is_not_yet, is_worker_fault, retry_delay, stack_of, with_frames
+from .._connection._failures import (
+    DescribedError,
+    NoRelayError,
+    describe,
+    is_not_yet,
+    is_worker_fault,
+    retry_delay,
+    stack_of,
+    with_frames,
+)
 from .._wire import _checkpoints, _tracing
 from .._wire._task_bodies import NO_VALUE
 from ..commands import Command
@@ -120,7 +129,7 @@ class Settlement:
             lambda deliveries: 1000 * self._options.delay_after(deliveries, run.limits.backoff),
             None if asked is None else 1000 * asked,
             cause in (Cause.WORKER_FAULT, Cause.OVERSIZED)
-            and (is_not_yet(why) or self._excuses.excuse(item, self._worker._last_take)),
+            and (is_not_yet(why) or isinstance(why, NoRelayError) or self._excuses.excuse(item, self._worker._last_take)),
         )
         return cause, _rules.decide(cause, self._worker._phase, job, wait)
 

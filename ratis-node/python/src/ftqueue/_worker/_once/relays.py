@@ -11,10 +11,10 @@ from functools import partial
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
 
+from ..._connection._failures import NoRelayError
 from ..._outbox import relay, tables
 from ..._outbox.drivers import text_of
 from ..._outbox.tables import Outbox
-from ...errors import WorkerFaultError
 from .._run import Cluster, Run
 from . import stored
 from .database import Database, blocking
@@ -154,7 +154,7 @@ def relayed(found: Outbox, patiently: bool) -> tuple[Outbox, bool]:
 
 
 async def outbox_of(run: Run, database: Database, place: object) -> Outbox:
-    """Is called inside a transaction. Raises WorkerFaultError unless a relay is known to serve its database."""
+    """Is called inside a transaction. Raises NoRelayError unless a relay is known to serve its database."""
     assert run.cluster
     served, kind = _served.setdefault(run.cluster, {}), database.dialect.kind
 
@@ -175,8 +175,8 @@ async def outbox_of(run: Run, database: Database, place: object) -> Outbox:
             served[place] = outbox, time.monotonic() + _SERVED_SECONDS
             return outbox
     if not outbox.schema:
-        raise WorkerFaultError(
+        raise NoRelayError(
             "the database lacks the table ftq_outbox, which a push in once needs; create it with 'ftq outbox create-tables',"
             " ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
         )
-    raise WorkerFaultError(f"no relay is known to serve the outbox of this database, so once cannot push; {database.remedy}")
+    raise NoRelayError(f"no relay is known to serve the outbox of this database, so once cannot push; {database.remedy}")

@@ -26,6 +26,7 @@ class WorkerDeploymentTest extends WorkerFixture {
                 case "fault" -> throw new WorkerFaultException("no converter");
                 case "class" -> throw new NoClassDefFoundError("Converter");
                 case "intermittent" -> throw new WorkerFaultException("no reader").intermittent();
+                case "relay" -> throw new WorkerFaultException("no relay").neverCounted();
                 default -> item.push("missing", "result");
             }
         }
@@ -156,6 +157,16 @@ class WorkerDeploymentTest extends WorkerFixture {
         cluster.pass(10 * MINUTE);
         assertThat(runsOfBad()).isEqualTo(Excuses.MOST_FOR_AN_ITEM + 2);
         assertThat(heard).endsWith("dead bad in jobs.dead");
+    }
+
+    @Test
+    void aMissingRelayUsesUpNoDeliveryHoweverOtherJobsFare() {
+        allowDeliveries(1);
+        push("good", "bad", "good");
+        work(JOBS, 0, item -> failAtBad("relay", item));
+        cluster.pass(60 * MINUTE);
+        assertThat(runsOfBad()).isGreaterThan(Excuses.MOST_FOR_AN_ITEM + 1);
+        assertThat(items()).singleElement().matches(item -> item.deliveries() == 0);
     }
 
     @Test

@@ -182,7 +182,8 @@ class EarlierReleasesIT extends RecordedClusters {
         unpack(release);
         startCluster(cluster);
         assertSameDigests(release, cluster);
-        // The questions need the records of items, and a worker needs the newest level. The next test asks them after the raise.
+        // The questions need the records of items, and a worker needs the newest level. The next test asks them after
+        // the raise.
         if (levelOf(release).isAtLeast(Level.THIRD) && !cluster.equals("checkpoints")) {
             repeat(release, cluster, cluster);
         }

@@ -53,9 +53,9 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
             return new RunEvent(remote.blame == Blame.JOB ? ofTheJob : Cause.WORKER_FAULT, thrown, remote.blame, asked);
         } else if (hasNobodysFault(thrown, inGroup)) {
             return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.NOBODY, OptionalLong.empty());
-        } else if (thrown instanceof WorkerFaultException fault && fault.isIntermittent()) {
-            return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.APPLICATION, OptionalLong.empty());
-        } else if (thrown instanceof WorkerFaultException || thrown instanceof LinkageError) {
+        } else if (thrown instanceof WorkerFaultException fault) {
+            return new RunEvent(Cause.WORKER_FAULT, thrown, fault.blame(), OptionalLong.empty());
+        } else if (thrown instanceof LinkageError) {
             return new RunEvent(Cause.WORKER_FAULT, thrown);
         }
         return new RunEvent(thrown instanceof PermanentFailureException ? Cause.PERMANENT : ofTheJob, thrown);

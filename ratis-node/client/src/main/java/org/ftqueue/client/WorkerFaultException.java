@@ -10,7 +10,7 @@ package org.ftqueue.client;
 public final class WorkerFaultException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private boolean intermittent;
+    private RemoteWork.Blame blame = RemoteWork.Blame.UNCLEAR;
 
     /** @param reason what is wrong with the worker */
     public WorkerFaultException(String reason) {
@@ -29,11 +29,21 @@ public final class WorkerFaultException extends RuntimeException {
      * @return this exception
      */
     public WorkerFaultException intermittent() {
-        intermittent = true;
+        blame = RemoteWork.Blame.APPLICATION;
         return this;
     }
 
-    boolean isIntermittent() {
-        return intermittent;
+    /**
+     * Marks a fault that no item can cause, so that it never uses up a delivery. For FTQueue's own libraries, not for applications.
+     *
+     * @return this exception
+     */
+    public WorkerFaultException neverCounted() {
+        blame = RemoteWork.Blame.NOBODY;
+        return this;
+    }
+
+    RemoteWork.Blame blame() {
+        return blame;
     }
 }

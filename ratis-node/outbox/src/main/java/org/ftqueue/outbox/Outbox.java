@@ -124,10 +124,16 @@ public final class Outbox {
             return insert(transaction, table, queue, push.options().batch(), command);
         } else if (command instanceof QueueCommand.OpenBatch open) {
             if (open.batch().parent().isPresent()) {
-                throw new IllegalArgumentException("the parent of batch '" + open.batch().name()
-                        + "' could finish before the outbox has opened it; open it outside the transaction");
+                throw new IllegalArgumentException(
+                        "the parent of batch '" + open.batch().name()
+                                + "' could finish before the outbox has opened it; open it outside the transaction");
             }
-            return insert(transaction, table, OutboxTable.NO_QUEUE, Optional.of(open.batch().name()), command);
+            return insert(
+                    transaction,
+                    table,
+                    OutboxTable.NO_QUEUE,
+                    Optional.of(open.batch().name()),
+                    command);
         } else if (command instanceof QueueCommand.CloseBatch close) {
             return insert(transaction, table, OutboxTable.NO_QUEUE, Optional.of(close.name()), command);
         } else {
@@ -142,14 +148,17 @@ public final class Outbox {
             throw new IllegalArgumentException("an item is due in at most 366 days, not at " + late.get());
         }
         // A row must fit one command beside the checkpoint. Each body is stored with its length.
-        long bytes = push.items().stream().mapToLong(body -> Integer.BYTES + body.length).sum();
+        long bytes = push.items().stream()
+                .mapToLong(body -> Integer.BYTES + body.length)
+                .sum();
         if (bytes > Integer.BYTES + Item.MAX_BYTES) {
             throw new IllegalArgumentException(
                     "the bodies of one push in a transaction have at most 1 MiB together; push them one by one");
         }
     }
 
-    private static long insert(Connection transaction, String table, String queue, Optional<Label> batch, QueueCommand command)
+    private static long insert(
+            Connection transaction, String table, String queue, Optional<Label> batch, QueueCommand command)
             throws SQLException {
         long token = TOKENS.bits64();
         OutboxTable.insert(

@@ -98,7 +98,13 @@ final class OutboxTable {
 
     /** @param table its name in SQL */
     static void insert(
-            Connection transaction, String table, long token, String queue, @Nullable String batch, boolean closes, byte[] push)
+            Connection transaction,
+            String table,
+            long token,
+            String queue,
+            @Nullable String batch,
+            boolean closes,
+            byte[] push)
             throws SQLException {
         Dialect dialect = Dialect.of(transaction);
         try (PreparedStatement insert = transaction.prepareStatement(
@@ -340,7 +346,8 @@ final class OutboxTable {
                 .collect(Collectors.joining(", "));
         String longest = ReadableRow.LARGE_COLUMNS.stream()
                 .map(name -> "COALESCE(" + dialect.bytesOf(name) + ", 0)")
-                .collect(Collectors.joining(", ", "COALESCE(" + dialect.bytesOf("push") + ", " + dialect.greatest() + "(", "))"));
+                .collect(Collectors.joining(
+                        ", ", "COALESCE(" + dialect.bytesOf("push") + ", " + dialect.greatest() + "(", "))"));
         return bounded + ", "
                 + (withReadable ? ReadableRow.smallColumns(dialect) + ", " + longest : dialect.bytesOf("push"))
                 + " AS longest";
@@ -390,11 +397,13 @@ final class OutboxTable {
             case MYSQL -> "DELETE " + rows() + " FROM " + rows() + " FORCE INDEX (PRIMARY) WHERE " + among(keys);
             case SQLITE -> "DELETE FROM " + rows() + " WHERE " + among(keys);
             case POSTGRESQL, H2 ->
-                "DELETE FROM " + rows() + " WHERE id = ANY (?) AND token = ANY (?) AND " + dialect().durably();
+                "DELETE FROM " + rows() + " WHERE id = ANY (?) AND token = ANY (?) AND "
+                        + dialect().durably();
         };
         Long[] ids = keys.stream().map(RowKey::id).toArray(Long[]::new);
         Long[] tokens = keys.stream().map(RowKey::token).toArray(Long[]::new);
-        Object[] parameters = dialect() == Dialect.POSTGRESQL || dialect() == Dialect.H2 ? new Object[] {ids, tokens} : new Object[0];
+        Object[] parameters =
+                dialect() == Dialect.POSTGRESQL || dialect() == Dialect.H2 ? new Object[] {ids, tokens} : new Object[0];
         if (keys.equals(durablyDeleted)) {
             statements.update(sql, parameters);
         } else {

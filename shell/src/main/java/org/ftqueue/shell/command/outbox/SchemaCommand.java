@@ -15,9 +15,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Examples:", "  ftq outbox schema postgresql", "  ftq outbox schema mysql"})
 final class SchemaCommand extends ShellCommand {
-    @Parameters(
-            paramLabel = "DATABASE",
-            description = "Kind of database: postgresql, mysql, mariadb, sqlite or h2.")
+    @Parameters(paramLabel = "DATABASE", description = "Kind of database: postgresql, mysql, mariadb, sqlite or h2.")
     private String database = "";
 
     @Override
