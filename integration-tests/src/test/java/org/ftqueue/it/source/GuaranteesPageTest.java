@@ -31,7 +31,8 @@ class GuaranteesPageTest {
 
     private static List<String> testFiles() throws IOException {
         List<String> names = new ArrayList<>();
-        for (String module : List.of("ratis-node", "shell", "integration-tests")) {
+        for (String module :
+                List.of("ratis-node", "ratis-node/outbox", "ratis-node/spring", "shell", "integration-tests")) {
             try (Stream<Path> tree = Files.walk(REPOSITORY.resolve(module).resolve("src/test/java"))) {
                 tree.forEach(file -> names.add(file.getFileName().toString()));
             }
