@@ -1,8 +1,10 @@
 """Tasks on real nodes, with the worker's command."""
 
 import json
+import multiprocessing
 import os
 import re
+import sqlite3
 import subprocess
 import sys
 import tempfile
@@ -10,10 +12,11 @@ import threading
 import uuid
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from pathlib import Path
 from unittest import mock
 
-from ftqueue import JobFailedError, PermanentFailureError, ResultNotKeptError, Tasks, current_item, worker
+from ftqueue import JobFailedError, PermanentFailureError, ResultNotKeptError, Tasks, create_once_table, current_item, worker
 from tests import LIMIT, REPOSITORY, SOURCE, eventually
 from tests.cluster.nodes import WithNodes
 
@@ -48,6 +51,24 @@ class TasksTest(WithNodes):
                 task.enqueue()
                 self.tasks.work(count=2)
             self.assertEqual(holding.called, holds)
+
+    def test_each_fork_of_a_task_stores_its_equal_call_also_inside_once(self):
+        def in_forks():
+            for _ in range(2):
+                fork = multiprocessing.get_context("fork").Process(target=child.enqueue)
+                fork.start()
+                fork.join(LIMIT)
+
+        def parent():
+            in_forks()
+            with closing(sqlite3.connect(":memory:")) as database:
+                create_once_table(database)
+                current_item().once(database, "forks", in_forks)
+
+        child = self.define("child", lambda: None, queue=f"{self.label}-children")
+        self.define("parent", parent).enqueue()
+        self.tasks.work(self.label, count=1)
+        self.assertEqual(self.client.size(child.queue), 4)
 
     def test_a_job_before_the_first_worker_creates_its_queue_and_has_a_result(self):
         job = self.double.enqueue(21)

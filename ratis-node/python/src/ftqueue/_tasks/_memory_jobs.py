@@ -67,7 +67,7 @@ class MemoryJobs:
     def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None = None) -> Pushed:
         """Checks the options as the client does, and honours unique keys. A running job remembers the push as this `call`."""
         push, run = commands.push(queue, body, ids=True, **options), current_run()
-        if call and run and not run.cluster:
+        if call and run and run.is_here and not run.cluster:
             return run.calls.push(call, push, lambda _: self._store(queue, body, options))
         return self._store(queue, body, options)
 

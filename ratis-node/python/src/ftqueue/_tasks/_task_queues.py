@@ -68,7 +68,7 @@ class TaskQueues:
     def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None = None) -> Pushed:
         """A running job remembers the push as this `call`."""
         push, send = commands.push(queue, body, ids=True, **options), partial(self._send, queue)
-        return run.calls.push(call, push, send) if call and (run := self.running_job()) else send(push)
+        return run.calls.push(call, push, send) if call and (run := self.running_job()) and run.is_here else send(push)
 
     def prepare_row(self, item: WorkItem, queue: str) -> None:
         """Is called before a push in `once`. A relay creates no queue, and serves only the cluster of its worker."""

@@ -228,10 +228,15 @@ class Run:
             return self._calls
 
     @property
+    def is_here(self) -> bool:
+        """False in a fork of the handler, which has only a copy of the run, of its counts and of its transaction."""
+        return self._pid == os.getpid()
+
+    @property
     def in_once(self) -> bool:
         """Whether a push of this thread or task joins the transaction of a `once`."""
         pushes = open_once.get()
-        return pushes is not None and pushes.run is self and pushes.is_open
+        return pushes is not None and pushes.run is self and self.is_here and pushes.is_open
 
     # ---- The states.
 
@@ -277,7 +282,7 @@ class Run:
     @property
     def is_live(self) -> bool:
         """Whether it accepts results."""
-        return self.state < State.RETURNED and self._pid == os.getpid()
+        return self.state < State.RETURNED and self.is_here
 
     # ---- Time and interrupts.
 
@@ -349,7 +354,7 @@ class Run:
 
     def require_live(self) -> Added:
         """Raises MisuseError in a copy, in another process, and after the handler's end."""
-        if self._pid != os.getpid():
+        if not self.is_here:
             why = "this is a copy of the item, as in a process pool; push in the handler itself, or use work(processes=N)"
         elif self.state < State.RETURNED:
             return Added()
