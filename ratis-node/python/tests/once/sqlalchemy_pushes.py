@@ -1,9 +1,11 @@
 """The table of pushes for the events of SQLAlchemy, and what becomes of the push of a hook."""
 
 import asyncio
+from contextlib import suppress
 from functools import partial
 
 from sqlalchemy import NullPool, event, orm, text
+from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
 from tests.once.push_table import KILLED, Cell, PushTable, cells
@@ -12,6 +14,11 @@ from tests.once.sessions import Line
 PLACES = ("transaction", "after_flush", "before_commit", "commit", "after_commit", "service in after_commit")
 #: Listeners that each run adds before its transaction. One with "each" stays after it has fired.
 EARLIER = ("earlier after_commit", "earlier each after_commit", "earlier each before_commit")
+
+
+class Unique(orm.declarative_base()):
+    __tablename__ = "unique_line"
+    id: orm.Mapped[int] = orm.mapped_column(primary_key=True)
 
 
 def listen_earlier(target, item, place):
@@ -82,6 +89,35 @@ class SqlAlchemyPushes(PushTable):
 
         self.run_cells(table := [each for each in cells(["earlier commit"], ["item"], False) if each.once], transact)
         self.assert_counts(table)
+
+    def test_the_savepoint_of_a_session_on_the_connection_of_once_drops_its_pushes(self):
+        def blocking(item, connection):
+            with orm.Session(connection) as session:
+                for line in ("kept", "dropped"):
+                    with suppress(IntegrityError), session.begin_nested():
+                        session.add(Unique(id=1))
+                        item.push("next", line)
+
+        async def awaiting(item, connection):
+            async with AsyncSession(connection) as session:
+                for line in ("kept too", "dropped too"):
+                    with suppress(IntegrityError):
+                        async with session.begin_nested():
+                            session.add(Unique(id=2))
+                            item.push("next", line)
+
+        async def with_async_engine(item):
+            engine = create_async_engine(self.url.replace(":", "+aiosqlite:", 1), poolclass=NullPool)
+            await item.once(engine, "awaiting", partial(awaiting, item))
+
+        def handler(item):
+            item.once(self.engine(), "blocking", partial(blocking, item))
+            asyncio.run(with_async_engine(item))
+
+        Unique.metadata.create_all(self.engine())
+        self.client.push(self.queue, "")
+        self.client.work(self.queue, handler, count=1)
+        self.assertEqual([each.body for each in self.client.items("next")], [b"kept", b"kept too"])
 
     def test_a_listener_that_fires_for_each_call_pushes_once_for_each_effect(self):
         def handler(item):

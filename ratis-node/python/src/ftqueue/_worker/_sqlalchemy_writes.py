@@ -52,11 +52,11 @@ class Transaction:
 
 
 def watch() -> None:
-    """Is called before each handler and checkpoint, so it misses the first writes of a handler that imports SQLAlchemy itself."""
+    """Runs before each handler, checkpoint and `once`, so it misses the first writes of a handler that imports SQLAlchemy."""
     if "sqlalchemy" in sys.modules:
         with _lock:
             _listen("sqlalchemy", "Engine", begin=_connection_begins, after_cursor_execute=_executed)
-            _listen("sqlalchemy.orm", "Session", after_transaction_create=_used, after_attach=_used)
+            _listen("sqlalchemy.orm", "Session", after_transaction_create=_session_begins, after_attach=_used)
 
 
 def _listen(module: str, name: str, **listeners: object) -> None:
@@ -135,6 +135,14 @@ def _note(run: Run, owner: Any) -> None:
 def _connection_begins(connection: Any) -> None:
     if current_run():
         _begun_in_jobs.add(connection)
+
+
+def _session_begins(session: Any, transaction: Any) -> None:
+    """A session would send SAVEPOINT only with its next statement, and so after the row of a push in that savepoint."""
+    _used(session, transaction)
+    own, is_bound = _of_once.get(), isinstance(session.bind, sys.modules["sqlalchemy"].Connection)
+    if transaction.nested and own is not None and is_bound and _is_of(own, session.bind):
+        session.connection()
 
 
 def _used(session: Any, detail: object) -> None:

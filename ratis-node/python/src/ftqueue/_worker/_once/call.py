@@ -20,7 +20,7 @@ from .. import _search_path
 from .._output import commands_of
 from .._presence import warn_once
 from .._run import Run, inside_once
-from .._sqlalchemy_writes import requiring_flush, warning_of_others
+from .._sqlalchemy_writes import requiring_flush, warning_of_others, watch
 from . import dialects, drivers, outcome, stored
 from .cleanup import Cleanup
 from .database import Database, resolved
@@ -207,6 +207,7 @@ class _Call:
 
     async def _record(self, run: Run, database: Database, pushes: Pushes) -> Outcome:
         """Calls the function. Its scope gets the result, and the pushes of threads that have no context."""
+        watch()
         with run.scope() as scope, following_search_path(database.connection):
             value = await self._call(database)
             of_other_threads = commands_of(run.output.owned_by([scope]))
