@@ -16,6 +16,7 @@ from django.core.handlers.base import BaseHandler
 from django.core.management import call_command
 from django.db import connections, transaction
 from django.db.backends.dummy.base import DatabaseWrapper as Dummy
+from django.db.backends.signals import connection_created
 from django.tasks import task
 from django.tasks.exceptions import TaskResultDoesNotExist
 from django.tasks.signals import task_enqueued
@@ -213,6 +214,30 @@ class EnqueueTest(WithQueues):
             plain.enqueue("mysql")
         connections["mysql"].close()
         self.assertEqual(all_rows(), ["acme", "acme, public", "nobody", "mysql"])
+
+    def test_an_outbox_in_another_schema_gets_rows_only_if_a_new_connection_finds_it(self):
+        def set_path(connection, **details):
+            connection.connection.execute("SET search_path = acme")
+
+        @transaction.atomic
+        def as_a_tenant(label):
+            _outbox._located.clear()
+            sql("SET LOCAL search_path = acme, public")
+            plain.enqueue(label)
+
+        self.addCleanup(_outbox._located.clear)
+        self.addCleanup(sql, "ALTER TABLE acme.ftq_outbox SET SCHEMA public; DROP SCHEMA acme")
+        self.addCleanup(connections["default"].close)
+        sql("CREATE SCHEMA acme; ALTER TABLE ftq_outbox SET SCHEMA acme")
+        self.assertRaisesRegex(ImproperlyConfigured, "SHARED_APPS.*migrate", as_a_tenant, "tenant")
+        with mock.patch.dict(connections.settings["default"]["OPTIONS"], options="-c search_path=acme"):
+            connections["default"].close()
+            as_a_tenant("options")
+        connections["default"].close()
+        connection_created.connect(set_path)
+        self.addCleanup(connection_created.disconnect, set_path)
+        as_a_tenant("receiver")
+        self.assertEqual(rows("default"), ["options", "receiver"])
 
     def test_a_missing_table_fails_an_enqueue_in_a_transaction_until_migrate(self):
         for alias in connections:

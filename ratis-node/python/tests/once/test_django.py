@@ -175,7 +175,7 @@ class InDjango(Cases):
         return Link(self.alias)
 
     def open(self):
-        return _once._connect(self.alias)
+        return _once.connect(self.alias)
 
     def sql(self, statement):
         return sql(statement, self.alias)

@@ -129,7 +129,8 @@ _LOCATING = {
         SELECT nspname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_settings ON name = 'search_path',
             array_position(regexp_split_to_array(replace(translate(reset_val, '"', ''), '$user', current_user), ' *, *'),
                 CAST(nspname AS TEXT)) AS at
-        WHERE relname = 'ftq_outbox' AND has_schema_privilege(n.oid, 'USAGE') AND (at > 0 AND {{}} OR pg_table_is_visible(c.oid))
+        WHERE relname = 'ftq_outbox' AND has_schema_privilege(n.oid, 'USAGE')
+            AND (at > 0 AND {{}} OR {{}} AND pg_table_is_visible(c.oid))
         ORDER BY at LIMIT 1)""",
     "mysql": """SELECT CONCAT_WS(' ', @@hostname, @@port, CURRENT_USER()), (
         SELECT DATABASE() FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = 'ftq_outbox')""",
@@ -143,12 +144,12 @@ def statements(kind: str) -> list[str]:
     return {"postgresql": _POSTGRESQL, "mysql": _MYSQL, "sqlite": _SQLITE}[kind].split(";")[:-1]
 
 
-def locating(kind: str, is_new: bool = False) -> str:
+def locating(kind: str, is_new: bool = False, only_first_path: bool = False) -> str:
     """Returns the query for `Outbox.of`. A missing table does not make it fail, so it can run in any transaction.
 
     Unless the connection is new, its search path may be a tenant's. Then the path with which its session began comes first.
     """
-    return _LOCATING[kind].format(not is_new)
+    return _LOCATING[kind].format(not is_new, not only_first_path)
 
 
 class Outbox(NamedTuple):

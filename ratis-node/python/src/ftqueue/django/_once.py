@@ -80,12 +80,12 @@ def _label(alias: str) -> str:
 
 @cache
 def _source(alias: str) -> Source:
-    source = Function(partial(_connect, alias), _label(alias))
+    source = Function(partial(connect, alias), _label(alias))
     source.schemas = named_schemas().get(alias, frozenset())
     return source
 
 
-def _connect(alias: str) -> Any:
+def connect(alias: str) -> Any:
     """Returns a new connection of the driver, outside Django's pool."""
     wrapper = connections.create_connection(alias)
     options = {name: value for name, value in wrapper.settings_dict["OPTIONS"].items() if name != "pool"}

@@ -1,5 +1,6 @@
 """Chooses the transaction that a task joins, and adds its row to the table `ftq_outbox`."""
 
+from contextlib import closing
 from typing import Any
 
 from django.core.exceptions import ImproperlyConfigured
@@ -8,6 +9,7 @@ from django.db import DEFAULT_DB_ALIAS, DatabaseError, connections
 from .._outbox import rows, tables
 from .._outbox.drivers import has_code, with_marks
 from ..commands import Command
+from . import _once
 from ._options import Options
 
 #: By the server and name of each database on PostgreSQL.
@@ -45,10 +47,15 @@ def insert(connection: Any, push: Command[Any]) -> None:
         except DatabaseError as error:
             if not has_code(error, "42P01", 1146, "no such table: main.ftq_outbox"):
                 raise
-            raise ImproperlyConfigured(
-                f"database {connection.alias!r} has no table ftq_outbox, so the task cannot be stored; add 'ftqueue.django' to"
-                f" INSTALLED_APPS, and run: manage.py migrate --database {connection.alias}"
-            ) from error
+            raise _no_table(connection) from error
+
+
+def _no_table(connection: Any) -> ImproperlyConfigured:
+    return ImproperlyConfigured(
+        f"a new connection to database {connection.alias!r} finds no table ftq_outbox, so the task cannot be stored; add"
+        f" 'ftqueue.django' to INSTALLED_APPS (with tenants, to SHARED_APPS), and run: manage.py migrate --database"
+        f" {connection.alias}"
+    )
 
 
 def _is_in_transaction(connection: Any, own: str) -> bool:
@@ -67,7 +74,21 @@ def _outbox_of(connection: Any, cursor: Any) -> tables.Outbox:
     if kind != "postgresql":
         return tables.Outbox(kind, schema=database["NAME"] if kind == "mysql" else "main")
     key = (connection.alias, *(str(database[part]) for part in ("HOST", "PORT", "NAME")))
-    if key not in _located or not _located[key].schema:
-        cursor.execute(tables.locating(kind))
-        _located[key] = tables.Outbox.of(kind, cursor.fetchone())
+    if key not in _located:
+        if not (found := _as_a_relay_finds(connection.alias, cursor)).schema:
+            raise _no_table(connection)
+        _located[key] = found
     return _located[key]
+
+
+def _as_a_relay_finds(alias: str, cursor: Any) -> tables.Outbox:
+    """Connects only if a SET has changed the answer, since a pooler may have no second connection while this one waits."""
+
+    def find(cursor: Any, **how: bool) -> tables.Outbox:
+        cursor.execute(tables.locating("postgresql", **how))
+        return tables.Outbox.of("postgresql", cursor.fetchone())
+
+    if (found := find(cursor, is_new=True)).schema and found == find(cursor, only_first_path=True):
+        return found
+    with closing(_once.connect(alias)) as driver:
+        return find(driver.cursor(), is_new=True)
