@@ -17,7 +17,11 @@ def backend(*queues, **options):
 DATABASES = {
     "default": database("postgresql", "POSTGRES_URL", "postgres"),
     "mysql": database("mysql", "MYSQL_URL", "root"),
-    "sqlite": {"ENGINE": "django.db.backends.sqlite3", "NAME": os.path.abspath("site.sqlite3")},
+    "sqlite": {
+        "ENGINE": "django.db.backends.sqlite3",
+        "NAME": os.path.abspath("site.sqlite3"),
+        "OPTIONS": {"transaction_mode": "IMMEDIATE"},
+    },
 }
 TASKS = {
     "default": backend("default", "urgent", KEEP_DONE=600, OUTBOX=False),

@@ -264,6 +264,16 @@ class EnqueueTest(WithQueues):
     def test_results_need_a_choice(self):
         self.assertEqual([failed_checks(KEEP_DONE=1, OUTBOX=each) for each in (None, True, False)], ["E002", "", ""])
 
+    def test_a_file_of_sqlite_that_gets_rows_needs_immediate_transactions(self):
+        def failed(mode, outbox="sqlite", **more):
+            with mock.patch.dict(connections["sqlite"].settings_dict, OPTIONS={"transaction_mode": mode}, **more):
+                return failed_checks(OUTBOX=outbox)
+
+        self.assertEqual([failed(each) for each in (None, "DEFERRED", "immediate", "EXCLUSIVE")], ["E004", "E004", "", ""])
+        self.assertEqual([failed(None, NAME=":memory:"), failed(None, None)], ["", ""])
+        with mock.patch("ftqueue.django._backend.DEFAULT_DB_ALIAS", "sqlite"):
+            self.assertEqual([failed(None, each) for each in (None, False)], ["E004", ""])
+
     def test_two_clusters_share_no_outbox(self):
         other = {"other": site.backend(CONNECT="127.0.0.1:1", OUTBOX="mysql")}
         outcomes = [failed_checks(other, OUTBOX=each) for each in (None, "mysql", True, False)]

@@ -216,6 +216,12 @@ class Backend(BaseTaskBackend):
         if others and outbox is not False and (outbox is None or outbox in others):
             hint = f"Set OUTBOX in {where} to False, or to the alias of a database that no other cluster's backend has."
             yield checks.Error("Backends with different CONNECT cannot share the outbox of a database.", hint, id="ftqueue.E003")
+        if outbox is not False and database.vendor == "sqlite" and not database.is_in_memory_db():
+            mode = database.settings_dict["OPTIONS"].get("transaction_mode")
+            if str(mode).upper() not in ("IMMEDIATE", "EXCLUSIVE"):
+                problem = "The outbox's relay also writes to SQLite, so deferred transactions can fail with 'database is locked'."
+                hint = f'Add "OPTIONS": {{"transaction_mode": "IMMEDIATE"}} to DATABASES[{database.alias!r}].'
+                yield checks.Error(problem, hint, id="ftqueue.E004")
         has_atomic_requests = any(each.get("ATOMIC_REQUESTS") for each in connections.settings.values())
         if outbox is False and self.supports_get_result and has_atomic_requests:
             problem = "With ATOMIC_REQUESTS, the id that a view gets from enqueue is a placeholder, which get_result cannot find."
