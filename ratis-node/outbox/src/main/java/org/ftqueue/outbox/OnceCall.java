@@ -81,7 +81,9 @@ final class OnceCall implements OnceTransactions.Steps {
         this.keep = keep;
         this.effect = effect;
         this.job = RowJobs.of(item);
-        this.rows = run.policy().commitsAreShared() ? new OnceRows.InOutbox(run, database) : new OnceRows.InMemory();
+        this.rows = run.policy().commitsAreShared()
+                ? new OnceRows.InOutbox(run, transactions.target(database))
+                : new OnceRows.InMemory();
     }
 
     /** Returns the value when its transaction is durable. */

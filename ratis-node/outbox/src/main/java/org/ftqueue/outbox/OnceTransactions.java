@@ -2,6 +2,7 @@ package org.ftqueue.outbox;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import javax.sql.DataSource;
 
 /** Begins and ends the transactions of {@link Once}. For FTQueue's own libraries, not for applications. */
 public interface OnceTransactions {
@@ -14,6 +15,11 @@ public interface OnceTransactions {
     /** Returns whether the innermost transaction of this thread is that of {@link #commit}. If not, a push first passes the item's gate. */
     default boolean isCurrent() {
         return true;
+    }
+
+    /** Returns the DataSource to which {@code database} routes this thread. Tenants can differ in no more than their user. */
+    default DataSource target(DataSource database) {
+        return database;
     }
 
     /** Throws if the effect, which has ended in another schema, must not commit. */

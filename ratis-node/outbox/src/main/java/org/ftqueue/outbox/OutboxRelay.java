@@ -264,11 +264,13 @@ public final class OutboxRelay implements AutoCloseable {
         }
         OutboxName name = (own.isPresent() ? own : OutboxName.find(transaction))
                 .orElseThrow(
-                        () -> new WorkerFaultException("a push in once needs the outbox, but " + Statements.NO_TABLES));
+                        () -> new WorkerFaultException("a push in once needs the outbox, but " + Statements.NO_TABLES)
+                                .neverCounted());
         if (!others.serve(transaction, name)) {
             throw new WorkerFaultException(
-                    "a push in once is a row of ftq_outbox, but no relay is known to serve this database; "
-                            + (runs ? lacking : remedy));
+                            "this push is a row of ftq_outbox, but no relay is known to serve this database; "
+                                    + (runs ? lacking : remedy))
+                    .neverCounted();
         }
     }
 

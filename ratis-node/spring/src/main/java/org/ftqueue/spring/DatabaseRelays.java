@@ -49,8 +49,13 @@ final class DatabaseRelays implements AutoCloseable {
                 new OutboxRelay(sharesConnection ? new TransactionAwareDataSourceProxy(source) : source, client);
         this.main = new Target(source, relay, CompletableFuture.completedFuture(true));
         if (withoutTenant.isPresent()) {
-            prepare(source, relay);
             shareWithOnce(source, relay);
+            try {
+                prepare(source, relay);
+            } catch (SQLException | RuntimeException e) {
+                Once.removeDatabase(source);
+                throw e;
+            }
             targets.put(source, main);
         }
         followRouting();
@@ -67,7 +72,7 @@ final class DatabaseRelays implements AutoCloseable {
         }
     }
 
-    /** Otherwise the workers would start a second relay for the database. */
+    /** Must precede {@link #prepare}. Otherwise all workers of the JVM, also those of another cluster, would start relays for the database. */
     private void shareWithOnce(DataSource source, OutboxRelay relay) {
         Once.addDatabase(source, relay, properties.once().schemas().toArray(String[]::new));
     }

@@ -105,7 +105,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     private void commitAlone(QueueCommand command, Optional<ConnectionHolder> bound)
             throws SQLException, InterruptedException {
         boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-        if (bound.isPresent() && AfterCommit.isEnding() && !readOnly && OpenTransactions.isOnlyResource(database)) {
+        if (bound.isPresent() && !readOnly && OpenTransactions.isOnlyResource(database) && isWritable(bound.get())) {
             relay(commitOn(bound.get().getConnection(), command), true);
             return;
         }
@@ -118,6 +118,12 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
             TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
         }
         relay(target, false);
+    }
+
+    /** A service that a listener has called has cleared Spring's flag for a read-only transaction. */
+    private static boolean isWritable(ConnectionHolder holder) throws SQLException {
+        Connection connection = holder.getConnection();
+        return !connection.isClosed() && !connection.isReadOnly();
     }
 
     private Target commitOn(Connection connection, QueueCommand command) throws SQLException, InterruptedException {

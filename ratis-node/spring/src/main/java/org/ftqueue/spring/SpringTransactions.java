@@ -100,6 +100,11 @@ record SpringTransactions(
     }
 
     @Override
+    public DataSource target(DataSource routing) {
+        return Routing.targetOf(routing).orElse(routing);
+    }
+
+    @Override
     public boolean gatesResults() {
         return true;
     }
