@@ -7,11 +7,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.FileSystemUtils;
@@ -134,6 +140,39 @@ class OnPostgresTest {
             });
             assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).containsExactly("a");
         });
+    }
+
+    @Test
+    void tenantsThatDifferOnlyInTheirUserPushIntoTheirOwnOutboxes() {
+        String url = System.getProperty(URL);
+        new JdbcTemplate(new DriverManagerDataSource(url))
+                .execute(
+                        "CREATE USER ann; CREATE USER bob; CREATE SCHEMA AUTHORIZATION ann; CREATE SCHEMA AUTHORIZATION bob");
+        String shared = url.substring(0, url.indexOf('?'));
+        DataSource ann = new DriverManagerDataSource(shared, "ann", "");
+        AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return TenantDatabasesTest.TENANT.get();
+            }
+        };
+        routing.setTargetDataSources(Map.of("ann", ann, "bob", new DriverManagerDataSource(shared, "bob", "")));
+        routing.setDefaultTargetDataSource(ann);
+        try (FullNode node = new FullNode("jobs")) {
+            TransactionsTest.application(true)
+                    .withPropertyValues("ftqueue.in-memory=false")
+                    .withBean(FtqClient.class, node::client)
+                    .withBean(DataSource.class, () -> routing)
+                    .withBean(TenantDatabasesTest.Forwarder.class)
+                    .run(context -> {
+                        context.getBean(FtqTemplate.class).push("orders", "ann");
+                        context.getBean(FtqTemplate.class).push("orders", "bob");
+                        await().until(() -> node.client()
+                                        .size(QueueRef.of(Label.of("jobs")))
+                                        .join()
+                                == 2);
+                    });
+        }
     }
 
     @Nested

@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** A DataSource routes to a database for each tenant, and real relays serve them. */
 class TenantDatabasesTest {
-    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+    static final ThreadLocal<String> TENANT = new ThreadLocal<>();
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
 
     private final FullNode node = new FullNode("jobs");
@@ -116,6 +116,29 @@ class TenantDatabasesTest {
             assertThat(context.getBean(HealthCheck.class).check().details()).isEmpty();
             await().until(() -> context.getBean(JobOutbox.class).backlog().rows() == 0);
         });
+    }
+
+    /** The first context drains its relays when it closes. */
+    @Test
+    void theWorkersOfAnotherContextDoNotRelayThisDatabase() {
+        routing.setDefaultTargetDataSource(newDatabase());
+        try (FullNode other = new FullNode("jobs")) {
+            application(true).withBean(Forwarder.class).run(first -> {
+                first.getBean(FtqTemplate.class).push("orders", "acme");
+                assertThat(awaitJobs(1)).hasSize(1);
+                TransactionsTest.application(true)
+                        .withPropertyValues("ftqueue.in-memory=false")
+                        .withBean(FtqClient.class, other::client)
+                        .run(second -> {
+                            other.refuse(step -> true);
+                            order(second, "of the second");
+                            first.close();
+                            JdbcTemplate sql = new JdbcTemplate(second.getBean(DataSource.class));
+                            assertThat(sql.queryForObject("SELECT count(*) FROM ftq_outbox", Long.class))
+                                    .isOne();
+                        });
+            });
+        }
     }
 
     @ParameterizedTest

@@ -345,7 +345,12 @@ class TransactionsTest {
                         afterCompletion(() -> jobs.push("jobs", "d"));
                         status.setRollbackOnly();
                     });
-                    assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).containsExactly("a", "b", "c", "d");
+                    transactions.executeWithoutResult(status -> afterCompletion(() -> {
+                        transactions.executeWithoutResult(service -> {});
+                        jobs.push("jobs", "e");
+                    }));
+                    assertThat(context.getBean(InMemoryFtq.class).texts("jobs"))
+                            .containsExactly("a", "b", "c", "d", "e");
                 });
     }
 
