@@ -8,9 +8,12 @@ from sqlalchemy import NullPool, event, orm, text
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
+from tests import LIMIT
 from tests.once.push_table import KILLED, Cell, PushTable, cells
 from tests.once.sessions import Line
 
+#: The relay also takes the lock of the file.
+WAITING = {"connect_args": {"timeout": LIMIT}}
 PLACES = ("transaction", "after_flush", "before_commit", "commit", "after_commit", "service in after_commit")
 #: Listeners that each run adds before its transaction. One with "each" stays after it has fired.
 EARLIER = ("earlier after_commit", "earlier each after_commit", "earlier each before_commit")
@@ -49,7 +52,7 @@ class SqlAlchemyPushes(PushTable):
     """For a subclass of `Cases` with the `url` of a SQLite file."""
 
     def test_each_cell_of_a_session_has_its_jobs(self):
-        engines = {False: self.engine(), True: self.engine(isolation_level="AUTOCOMMIT")}
+        engines = {False: self.engine(**WAITING), True: self.engine(isolation_level="AUTOCOMMIT", **WAITING)}
 
         def transact(item, cell, end):
             with orm.Session(engines[cell.autocommit]) as session:
@@ -70,7 +73,7 @@ class SqlAlchemyPushes(PushTable):
         self.assert_refused("AUTOCOMMIT", lambda item: item.once(orm.Session(engines[True]), "order", self.fail))
 
     def test_each_cell_of_an_async_session_has_its_jobs(self):
-        engine = create_async_engine(self.url.replace(":", "+aiosqlite:", 1), poolclass=NullPool)
+        engine = create_async_engine(self.url.replace(":", "+aiosqlite:", 1), poolclass=NullPool, **WAITING)
 
         async def transact(item, cell, end):
             async with AsyncSession(engine) as session:
@@ -83,7 +86,7 @@ class SqlAlchemyPushes(PushTable):
 
     def test_each_cell_of_a_connection_has_its_jobs(self):
         def transact(item, cell, end):
-            with self.engine().connect() as connection:
+            with self.engine(**WAITING).connect() as connection:
                 listen_earlier(connection, item, cell.place)
                 item.once(connection, "order", end)
 
@@ -107,14 +110,14 @@ class SqlAlchemyPushes(PushTable):
                             item.push("next", line)
 
         async def with_async_engine(item):
-            engine = create_async_engine(self.url.replace(":", "+aiosqlite:", 1), poolclass=NullPool)
+            engine = create_async_engine(self.url.replace(":", "+aiosqlite:", 1), poolclass=NullPool, **WAITING)
             await item.once(engine, "awaiting", partial(awaiting, item))
 
         def handler(item):
-            item.once(self.engine(), "blocking", partial(blocking, item))
+            item.once(self.engine(**WAITING), "blocking", partial(blocking, item))
             asyncio.run(with_async_engine(item))
 
-        Unique.metadata.create_all(self.engine())
+        Unique.metadata.create_all(self.engine(**WAITING))
         self.client.push(self.queue, "")
         self.client.work(self.queue, handler, count=1)
         self.assertEqual([each.body for each in self.client.items("next")], [b"kept", b"kept too"])
@@ -122,7 +125,7 @@ class SqlAlchemyPushes(PushTable):
     def test_a_listener_that_fires_for_each_call_pushes_once_for_each_effect(self):
         def handler(item):
             for name, key in (("a", None), ("b", None), ("c", "shared"), ("c", "shared")):
-                with orm.Session(self.engine()) as session:
+                with orm.Session(self.engine(**WAITING)) as session:
                     event.listen(session, "after_commit", lambda _: item.push("next", "equal", delay=item.deliveries / 1000))
                     item.once(session, name, lambda: None, key)
                 if name == "a" and item.deliveries == 1:
@@ -134,7 +137,7 @@ class SqlAlchemyPushes(PushTable):
 
     def run_with_a_hook(self, inside=lambda session: None, afterwards=lambda: None):
         def handler(item):
-            with orm.Session(self.engine()) as session:
+            with orm.Session(self.engine(**WAITING)) as session:
                 item.once(session, "order", lambda: order(session, item, "after_commit", partial(inside, session)))
             afterwards()
 
