@@ -100,6 +100,10 @@ class SqlAlchemyPushes(PushTable):
                     with suppress(IntegrityError), session.begin_nested():
                         session.add(Unique(id=1))
                         item.push("next", line)
+            with orm.Session(connection, join_transaction_mode="create_savepoint") as session:
+                session.add(Unique(id=3))
+                item.push("next", "dropped with its session")
+                session.rollback()
 
         async def awaiting(item, connection):
             async with AsyncSession(connection) as session:

@@ -140,8 +140,10 @@ def _connection_begins(connection: Any) -> None:
 def _session_begins(session: Any, transaction: Any) -> None:
     """A session would send SAVEPOINT only with its next statement, and so after the row of a push in that savepoint."""
     _used(session, transaction)
-    own, is_bound = _of_once.get(), isinstance(session.bind, sys.modules["sqlalchemy"].Connection)
-    if transaction.nested and own is not None and is_bound and _is_of(own, session.bind):
+    if (own := _of_once.get()) is None or not isinstance(session.bind, sys.modules["sqlalchemy"].Connection):
+        return
+    is_savepoint = transaction.nested or (transaction.parent is None and session.join_transaction_mode == "create_savepoint")
+    if is_savepoint and _is_of(own, session.bind):
         session.connection()
 
 
