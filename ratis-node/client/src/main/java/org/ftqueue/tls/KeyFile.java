@@ -5,15 +5,19 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A file with an access key, which may be replaced while a client runs. Thread-safe. */
+/** A file with an access key, alone or in a context, which may be replaced while a client runs. Thread-safe. */
 public final class KeyFile {
     /** What a byte-order mark and UTF-16 add to ASCII text. */
     private static final Pattern ENCODING = Pattern.compile("^(\\xEF\\xBB\\xBF|\\xFF\\xFE|\\xFE\\xFF)|\\x00");
 
-    private static final int MAX_BYTES = 1_000;
+    /** The line of a context file. */
+    private static final Pattern LINE = Pattern.compile("^[ \\t]*access-key:(.*)$", Pattern.MULTILINE);
+
+    private static final int MAX_BYTES = 1 << 16;
 
     private final Path path;
     private AccessKey last;
@@ -45,7 +49,9 @@ public final class KeyFile {
     private static AccessKey keyIn(Path path) throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
             String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
-            return AccessKey.parse(ENCODING.matcher(text).replaceAll(""));
+            String ascii = ENCODING.matcher(text).replaceAll("");
+            Matcher line = LINE.matcher(ascii);
+            return AccessKey.parse(line.find() ? line.group(1) : ascii);
         }
     }
 

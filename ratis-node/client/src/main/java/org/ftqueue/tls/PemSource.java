@@ -72,6 +72,22 @@ public final class PemSource {
         return content;
     }
 
+    /**
+     * Returns the content as text with line feeds, whether it was saved as UTF-8 or, if it is ASCII, as UTF-16. Blocks.
+     *
+     * @throws IOException if it cannot be read, or is longer than this
+     */
+    public String text(int maxBytes) throws IOException {
+        String content = file == null ? text : readFile(file);
+        if (content.length() > maxBytes) {
+            throw problem("it is longer than " + maxBytes + " bytes");
+        }
+        String decoded = file == null
+                ? content
+                : new String(content.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return decoded.replaceAll("[\\x00\\uFEFF\\uFFFD]", "").replaceAll("\r\n?", "\n");
+    }
+
     /** Exceptions get no cause, because that would quote the path. */
     private String readFile(Path path) throws IOException {
         if (!Files.exists(path) && !name.equals(path.toString())) {

@@ -1,9 +1,12 @@
 package org.ftqueue.shell.environment;
 
+import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.client.ContextFile;
+import org.ftqueue.env.FileAccess;
 import org.ftqueue.shell.environment.KnownClusters.Known;
 
 /** Where the shell keeps what outlives a command: {@code ${XDG_STATE_HOME:-~/.local/state}/ftqueue}. */
@@ -100,6 +103,22 @@ public final class StateDirectory {
     /** Commands that go to this cluster show this certificate or key, unless they are told of another. */
     public void remember(ClusterPlace place, Credentials credentials) {
         certificates.remember(place, credentials);
+    }
+
+    /**
+     * Keeps a copy of the context under this name, in place of an earlier one of the same cluster and identity. The current context
+     * stays the same.
+     *
+     * @throws Failure if the name is not valid, or belongs to another cluster or identity
+     */
+    public void remember(String name, ContextFile context) {
+        Path file = ContextFile.fileOf(path, name);
+        try {
+            FileAccess.createDirectory(file.getParent());
+            context.write(file);
+        } catch (IOException e) {
+            throw Failure.notKept(file, e);
+        }
     }
 
     /** Returns the file that a choice of this cluster reads: for its name if it has a directory, and otherwise for credentials. */
