@@ -18,6 +18,11 @@ public interface LocalView {
 
     /** Null if the caller is an admin, or access control is off; else the refusal. */
     default Outcome adminRefusal() {
+        return refusal(Right.ADMIN);
+    }
+
+    /** Null if the caller has this right on the whole cluster, is an admin, or access control is off; else the refusal. */
+    default Outcome refusal(Right right) {
         return null;
     }
 

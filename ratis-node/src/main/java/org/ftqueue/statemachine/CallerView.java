@@ -15,6 +15,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueLeases;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.Right;
 
 /** What one caller may see of a replica. */
 record CallerView(Replica replica, Identity caller) implements LocalView {
@@ -24,9 +25,9 @@ record CallerView(Replica replica, Identity caller) implements LocalView {
     }
 
     @Override
-    public Outcome adminRefusal() {
+    public Outcome refusal(Right right) {
         Outcome behind = replica.refusalWhileBehind(caller);
-        return behind == null ? replica.adminRefusal(caller) : behind;
+        return behind == null ? replica.refusal(right, caller) : behind;
     }
 
     @Override

@@ -505,11 +505,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         return new CallerView(this, caller);
     }
 
-    /** Null if the caller is an admin or access control is off. */
-    synchronized Outcome adminRefusal(Identity caller) {
+    /** Null if the caller has this right on the cluster, or access control is off. */
+    synchronized Outcome refusal(Right right, Identity caller) {
         Outcome keyless = keyRefusal(caller);
         return keyless == null
-                ? host.access().permissions(Optional.of(caller)).adminRefusal(new Position(host.deliveredIndex(), 0))
+                ? host.access().permissions(Optional.of(caller)).refusal(new Position(host.deliveredIndex(), 0), right)
                 : keyless;
     }
 
@@ -558,8 +558,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
-    public Outcome adminRefusal() {
-        return adminRefusal(Identity.UNKNOWN);
+    public Outcome refusal(Right right) {
+        return refusal(right, Identity.UNKNOWN);
     }
 
     @Override

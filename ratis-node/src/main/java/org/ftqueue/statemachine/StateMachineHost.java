@@ -289,6 +289,9 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     private boolean isUnknownAtThisLevel(Envelope request) {
+        if (AccessCodec.rightsOfLevelNine(request).isPresent()) {
+            return !LevelRule.NARROW_RIGHTS.appliesAt(level);
+        }
         return (AccessCodec.isAboutCertificates(request) || AccessCodec.isAboutChat(request))
                 && !LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(level);
     }

@@ -30,10 +30,9 @@ public final class AccessTable {
         /** Of a caller with these rights on every queue. */
         public boolean allows(Rights held) {
             return rights.isEmpty()
-                    || held.has(Right.ADMIN)
                     || (any
-                            ? !rights.minus(held).equals(rights)
-                            : rights.minus(held).isEmpty());
+                            ? rights.list().stream().anyMatch(held::allow)
+                            : rights.list().stream().allMatch(held::allow));
         }
     }
 

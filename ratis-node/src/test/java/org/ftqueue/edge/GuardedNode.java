@@ -8,6 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.BatchDefinition;
@@ -92,10 +93,14 @@ public final class GuardedNode extends FakeNode {
         return this;
     }
 
-    /** Clients with every set of rights. */
+    /** Clients with every set of rights on queues, with each right on the cluster, and with all rights. */
     public static List<Rights> everyRights() {
-        return IntStream.rangeClosed(0, Rights.ALL.codes())
+        Stream<Rights> onQueues = IntStream.rangeClosed(0, Rights.ALL.codes())
                 .mapToObj(Rights::new)
+                .filter(rights -> rights.minus(Rights.OF_CLUSTER).equals(rights));
+        Stream<Rights> onCluster = Rights.OF_CLUSTER.list().stream().map(Rights::of);
+        return Stream.of(onQueues, onCluster, Stream.of(Rights.ALL))
+                .flatMap(Function.identity())
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
@@ -22,6 +23,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.wire.level.CommandLevels;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +76,33 @@ class AccessControlTest {
         assertApplied(rig.by(BEN, Rig.request(session, 2, 0, push("b"))));
         change(ANN, revoke("ben", "push"));
         assertRejected(Reason.ACCESS_DENIED, rig.by(BEN, Rig.request(session, 3, 0, push("c"))));
+    }
+
+    @Test
+    void belowLevelNineTheNarrowRightsAreMalformedAsInEarlierReleases() {
+        rig = new Rig();
+        rig.one(Rig.founding());
+        rig.one(Rig.raiseLevel(Level.EIGHTH));
+        enable();
+        for (AccessCommand command : List.of(grant("ben", "push,backup", "*"), revoke("ben", "push,backup"))) {
+            Outcome.Rejected refusal = (Outcome.Rejected) change(ANN, command);
+            assertThat(refusal.reason()).isEqualTo(Reason.MALFORMED);
+            assertThat(refusal.hint()).isEqualTo("rights 66 do not exist");
+            assertRejected(Reason.ACCESS_DENIED, change(BEN, command));
+            Envelope request = Rig.request(SessionId.NONE, 1, 0, command);
+            assertThat(((Outcome.Rejected) CommandLevels.notYet(request, "so on")).hint())
+                    .isEqualTo("the right 'backup' begins at level 9, and so on");
+        }
+        assertApplied(change(ANN, grant("ben", "push", "*")));
+        assertApplied(change(ANN, new AccessCommand.Revoke("ben", Rights.ALL, Optional.empty())));
+    }
+
+    @Test
+    void allRightsOfAnEarlierClientIncludeTheNarrowOnes() {
+        enable();
+        assertApplied(change(ANN, grant("ben", "push,declare,backup,monitor", "*")));
+        assertApplied(change(ANN, revoke("ben", "read,push,take,manage,admin")));
+        assertRejected(Reason.NO_SUCH_GRANT, change(ANN, revoke("ben", "declare,backup,monitor")));
     }
 
     /** In one entry, too: a batch has the requests of many. */

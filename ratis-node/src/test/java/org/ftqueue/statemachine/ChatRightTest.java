@@ -45,7 +45,8 @@ class ChatRightTest {
     void aClusterAtLevel2() {
         rig.deliver(Rig.founding(), Rig.raiseLevel(Level.SECOND));
         apply(new AccessCommand.Grant(new AccessGrant("ann", Rights.of(Right.ADMIN), "*")));
-        apply(new AccessCommand.Grant(new AccessGrant("ben", Rights.ALL.minus(Rights.of(Right.ADMIN)), "*")));
+        apply(new AccessCommand.Grant(
+                new AccessGrant("ben", Rights.BELOW_LEVEL_NINE.minus(Rights.of(Right.ADMIN)), "*")));
     }
 
     private Outcome change(Identity caller, AccessCommand command) {

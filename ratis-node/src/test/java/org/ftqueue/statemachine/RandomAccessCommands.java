@@ -10,6 +10,7 @@ import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.RevokedCertificate;
+import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 
@@ -38,10 +39,10 @@ record RandomAccessCommands(Random random) {
         return switch (random.nextInt(7)) {
             case 0 -> new AccessCommand.Enable();
             case 1 -> new AccessCommand.Disable();
-            case 2 -> new AccessCommand.Revoke(client(), rights(), Optional.empty());
+            case 2 -> new AccessCommand.Revoke(client(), rights(level), Optional.empty());
             case 3 -> new AccessCommand.AddKey(key(), client(), "c5".repeat(32), 0, random.nextInt(3) * 5_000L);
             case 4 -> new AccessCommand.RevokeKey(key());
-            default -> new AccessCommand.Grant(new AccessGrant(client(), rights(), "*"));
+            default -> new AccessCommand.Grant(new AccessGrant(client(), rights(level), "*"));
         };
     }
 
@@ -54,8 +55,9 @@ record RandomAccessCommands(Random random) {
         return CLIENTS.get(random.nextInt(CLIENTS.size()));
     }
 
-    private Rights rights() {
-        return Rights.of(Rights.ALL.list().get(random.nextInt(Rights.ALL.list().size())));
+    private Rights rights(Level level) {
+        List<Right> known = (level.isAbove(Level.EIGHTH) ? Rights.ALL : Rights.BELOW_LEVEL_NINE).list();
+        return Rights.of(known.get(random.nextInt(known.size())));
     }
 
     private String key() {

@@ -95,7 +95,6 @@ enum Decoders {
             "AccessCodec.decodeStoredChatRules",
             AccessCodec::decodeStoredChatRules,
             Stream.of("access-reply-chat-rules")),
-    STORED_RULES("AccessCodec.decodeStoredRules", AccessCodec::decodeStoredRules, Stream.of("access-reply-rules")),
     SENT("ChatCodec.decodeSent", ChatCodec::decodeSent, Stream.of("chat-reply-sent")),
     ACCOUNT(
             "ChatCodec.decodeAccountInfo",

@@ -43,6 +43,7 @@ public sealed interface AccessCommand {
      * Takes rights from a client. Answer: nothing; {@link Reason#NO_SUCH_GRANT} if it has none of them, so that a mistyped
      * pattern is noticed. {@link Rights#ALL} on every pattern also takes the right to chat.
      *
+     * @param rights  all of {@link Rights#BELOW_LEVEL_NINE} stand for {@link Rights#ALL}, which they were for earlier clients
      * @param pattern as it was granted; empty for every pattern
      */
     record Revoke(String name, Rights rights, Optional<String> pattern) implements AccessCommand {
@@ -52,6 +53,7 @@ public sealed interface AccessCommand {
             if (rights.isEmpty()) {
                 throw new IllegalArgumentException("no rights are given");
             }
+            rights = Rights.BELOW_LEVEL_NINE.minus(rights).isEmpty() ? Rights.ALL : rights;
         }
 
         @Override

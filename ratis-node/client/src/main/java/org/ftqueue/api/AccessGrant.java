@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  *
  * @param name    of the client, as in its certificate
  * @param pattern labels of the queues, as {@link QueueCommand.Query.ListQueues} has it; {@link #EVERY_QUEUE} for
- *                {@link Right#ADMIN}, which is for the whole cluster
+ *                the rights {@link Rights#OF_CLUSTER}
  */
 public record AccessGrant(String name, Rights rights, String pattern) {
     public static final String EVERY_QUEUE = "*";
@@ -21,8 +21,11 @@ public record AccessGrant(String name, Rights rights, String pattern) {
         if (rights.isEmpty()) {
             throw new IllegalArgumentException("no rights are given");
         }
-        if (rights.has(Right.ADMIN) && !pattern.equals(EVERY_QUEUE)) {
-            throw new IllegalArgumentException("admin is a right on the whole cluster, not on '" + pattern + "'");
+        for (Right right : Rights.OF_CLUSTER.list()) {
+            if (rights.has(right) && !pattern.equals(EVERY_QUEUE)) {
+                throw new IllegalArgumentException(
+                        right.word() + " is a right on the whole cluster, not on '" + pattern + "'");
+            }
         }
     }
 

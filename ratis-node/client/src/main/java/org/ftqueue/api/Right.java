@@ -16,8 +16,14 @@ public enum Right {
     MANAGE(8),
     /** Everything, on every queue and in the cluster. */
     ADMIN(16),
-    /** One or more rights of a newer node that this version does not know. Only replies have it; a node refuses it in a command. */
-    UNKNOWN(32 | 64 | 128);
+    /** To create queues, schedules and batches, and to change settings that remove no job. {@link #MANAGE} includes it. From level 9. */
+    DECLARE(32),
+    /** To download a backup of the whole cluster. From level 9. */
+    BACKUP(64),
+    /** To read all metrics of the cluster. From level 9. */
+    MONITOR(128),
+    /** The rights of a newer node that this version does not know. No set has it, since this version knows all eight bits. */
+    UNKNOWN(0);
 
     private final int code;
 
@@ -25,7 +31,7 @@ public enum Right {
         this.code = code;
     }
 
-    /** One bit, so that several rights are a sum; for {@link #UNKNOWN}, all other bits of a byte. */
+    /** One bit, so that several rights are a sum; 0 for {@link #UNKNOWN}. */
     public int code() {
         return code;
     }

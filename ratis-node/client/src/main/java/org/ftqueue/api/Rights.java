@@ -13,7 +13,13 @@ public record Rights(int codes) {
     public static final Rights NONE = new Rights(0);
 
     /** All rights that this version knows. */
-    public static final Rights ALL = of(Right.values()).minus(of(Right.UNKNOWN));
+    public static final Rights ALL = of(Right.values());
+
+    /** The rights on the whole cluster. All others are granted on queues. */
+    public static final Rights OF_CLUSTER = of(Right.ADMIN, Right.BACKUP, Right.MONITOR);
+
+    /** The rights that a cluster below level 9 knows. */
+    public static final Rights BELOW_LEVEL_NINE = of(Right.READ, Right.PUSH, Right.TAKE, Right.MANAGE, Right.ADMIN);
 
     private static final int HIGHEST = 255;
 
@@ -48,6 +54,11 @@ public record Rights(int codes) {
 
     public boolean has(Right right) {
         return (codes & right.code()) != 0;
+    }
+
+    /** Returns whether these rights allow what one right allows: admin includes every right, and manage includes declare. */
+    public boolean allow(Right right) {
+        return has(right) || has(Right.ADMIN) || (right == Right.DECLARE && has(Right.MANAGE));
     }
 
     public boolean isEmpty() {

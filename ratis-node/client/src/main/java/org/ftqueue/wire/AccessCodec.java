@@ -4,7 +4,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
@@ -54,9 +53,11 @@ public final class AccessCodec {
         } else if (command instanceof AccessCommand.Grant grant) {
             grant(out.u8(GRANT), grant.grant());
         } else if (command instanceof AccessCommand.Revoke revoke) {
+            // Every level understands this form of all rights.
+            Rights rights = revoke.rights().equals(Rights.ALL) ? Rights.BELOW_LEVEL_NINE : revoke.rights();
             out.u8(REVOKE)
                     .text8(revoke.name())
-                    .u8(revoke.rights().codes())
+                    .u8(rights.codes())
                     .text8(revoke.pattern().orElse(""));
         } else if (command instanceof AccessCommand.AddKey add) {
             out.u8(ADD_KEY)
@@ -114,7 +115,7 @@ public final class AccessCodec {
             case REVOKE ->
                 new AccessCommand.Revoke(
                         in.text8("name"),
-                        new Rights(in.u8("rights")).requireKnown(),
+                        new Rights(in.u8("rights")),
                         Optional.of(in.text8("pattern")).filter(pattern -> !pattern.isEmpty()));
             case ADD_KEY ->
                 new AccessCommand.AddKey(
@@ -186,6 +187,25 @@ public final class AccessCodec {
                         || request.kind() == Envelope.Kind.READ && opcode == CHAT_RULES);
     }
 
+    /** Returns the rights that a request grants or revokes, if one of them begins at level 9; empty for every other request. */
+    public static Optional<Rights> rightsOfLevelNine(Envelope request) {
+        if (request.machine() != Machine.ACCESS || request.kind() != Envelope.Kind.COMMAND) {
+            return Optional.empty();
+        }
+        try {
+            WireReader in = new WireReader(request.command());
+            int opcode = in.u8("opcode");
+            if (opcode != GRANT && opcode != REVOKE) {
+                return Optional.empty();
+            }
+            in.text8("name");
+            return Optional.of(new Rights(in.u8("rights")))
+                    .filter(rights -> !rights.minus(Rights.BELOW_LEVEL_NINE).isEmpty());
+        } catch (WireException malformed) {
+            return Optional.empty();
+        }
+    }
+
     /** What the bytes of a command or query ask for, in one word; {@code malformed} if they cannot be read. */
     public static String operationName(byte[] bytes) {
         return switch (bytes.length == 0 ? 0 : bytes[0]) {
@@ -217,20 +237,11 @@ public final class AccessCodec {
         return out.toByteArray();
     }
 
-    /** Decodes a reply, which may have {@link org.ftqueue.api.Right#UNKNOWN}. */
-    public static AccessRules decodeRules(byte[] reply) {
-        return rules(reply, AccessCodec::grantOfReply);
-    }
-
-    /** Decodes the same bytes in a snapshot, and refuses an unknown right. */
-    public static AccessRules decodeStoredRules(byte[] stored) {
-        return rules(stored, AccessCodec::grant);
-    }
-
-    private static AccessRules rules(byte[] bytes, Function<WireReader, AccessGrant> grant) {
+    /** Decodes the rules in a reply or a snapshot. */
+    public static AccessRules decodeRules(byte[] bytes) {
         return new WireReader(bytes).whole("access rules", in -> {
             boolean enabled = in.flag("enabled");
-            return new AccessRules(enabled, in.list(in.u16("grants"), grant));
+            return new AccessRules(enabled, in.list(in.u16("grants"), AccessCodec::grant));
         });
     }
 
@@ -343,10 +354,6 @@ public final class AccessCodec {
     }
 
     private static AccessGrant grant(WireReader in) {
-        return new AccessGrant(in.text8("name"), new Rights(in.u8("rights")).requireKnown(), in.text8("pattern"));
-    }
-
-    private static AccessGrant grantOfReply(WireReader in) {
         return new AccessGrant(in.text8("name"), new Rights(in.u8("rights")), in.text8("pattern"));
     }
 }

@@ -30,7 +30,10 @@ class StableCodesTest {
                 Envelope.Kind::code,
                 "OPEN=1 CLOSE=2 COMMAND=3 READ=4 KEEP_ALIVE=5 FOUND=6 DIGEST=7 RAISE_LEVEL=8 BACKLOG=9 SCHEDULE=10");
         assertCodes(Machine.values(), Machine::code, "QUEUE=1 CHAT=2 ACCESS=3");
-        assertCodes(Right.values(), Right::code, "READ=1 PUSH=2 TAKE=4 MANAGE=8 ADMIN=16 UNKNOWN=224");
+        assertCodes(
+                Right.values(),
+                Right::code,
+                "READ=1 PUSH=2 TAKE=4 MANAGE=8 ADMIN=16 DECLARE=32 BACKUP=64 MONITOR=128 UNKNOWN=0");
         assertCodes(Identity.Kind.values(), Identity.Kind::code, "UNKNOWN=0 CLIENT=1 NODE=2 OTHER=255");
     }
 

@@ -20,7 +20,6 @@ import org.ftqueue.api.JobCommand.Repair.Verdict;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.Right;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.wire.datagram.PacketCodec;
 import org.ftqueue.wire.datagram.ReplyList;
@@ -35,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A reply may have the code of a newer version in each enum; a command and stored data may not. */
 class UnknownValuesTest {
-    /** No enum has this code, and as a set of rights it is one unknown right. */
+    /** No enum has this code. */
     private static final String NEWER = "80";
 
     static Stream<Arguments> replies() {
@@ -79,14 +78,6 @@ class UnknownValuesTest {
                                 .get(0)
                                 .heldBy()),
                 reply(
-                        newer("access-reply-rules", "rights"),
-                        List.of(Right.UNKNOWN),
-                        bytes -> AccessCodec.decodeRules(bytes)
-                                .grants()
-                                .get(0)
-                                .rights()
-                                .list()),
-                reply(
                         newer("access-reply-chat-rules", "mode"),
                         ChatRules.Mode.UNKNOWN,
                         bytes -> AccessCodec.decodeChatRules(bytes).mode()),
@@ -115,10 +106,7 @@ class UnknownValuesTest {
     static Stream<Arguments> commandsAndStoredData() {
         return Stream.of(
                 strict("query-items", "state", QueueOps::decodeQuery),
-                strict("access-grant", "rights", AccessCodec::decodeCommand),
-                strict("access-revoke", "rights", AccessCodec::decodeCommand),
                 strict("access-set-chat-mode", "mode", AccessCodec::decodeCommand),
-                strict("access-reply-rules", "rights", AccessCodec::decodeStoredRules),
                 strict("access-reply-chat-rules", "mode", AccessCodec::decodeStoredChatRules),
                 strict("forward-named", "kind of caller", bytes -> FrameCodec.decodeClient(body(bytes))));
     }

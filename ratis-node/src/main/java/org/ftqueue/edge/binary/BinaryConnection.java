@@ -11,6 +11,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionHints;
+import org.ftqueue.api.Right;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.edge.ClusterChanges;
 import org.ftqueue.edge.KeyCheck;
@@ -298,11 +299,11 @@ final class BinaryConnection implements Connection.Handler {
                 reply(ask.correlation(), digest(ask.index()));
             }
         } else if (frame instanceof ClientFrame.AskCopy ask) {
-            if (isAdmin(ask.correlation(), "backup")) {
+            if (may(Right.BACKUP, ask.correlation(), "backup")) {
                 reply(ask.correlation(), download.ask(ask.index()));
             }
         } else if (frame instanceof ClientFrame.ReadCopy read) {
-            if (isAdmin(read.correlation(), "backup")) {
+            if (may(Right.BACKUP, read.correlation(), "backup")) {
                 outstanding++;
                 download.read(read.offset(), new Reply(read.correlation(), false));
             }
@@ -311,7 +312,11 @@ final class BinaryConnection implements Connection.Handler {
 
     /** Whether the client may do what is for admins; one that may not has its answer. */
     private boolean isAdmin(long correlation, String operation) {
-        Outcome refusal = local.adminRefusal();
+        return may(Right.ADMIN, correlation, operation);
+    }
+
+    private boolean may(Right right, long correlation, String operation) {
+        Outcome refusal = local.refusal(right);
         if (refusal != null) {
             refuse(correlation, operation, refusal);
         }

@@ -85,13 +85,16 @@ public final class AccessStateMachine {
     }
 
     /**
-     * Returns the answer of a replica of FTQueue 0.2.0 to a request about certificates or chat, which its leader orders without knowing it.
-     * For use below level 3.
+     * Returns the answer of an earlier release to a request that its leader orders without knowing it: below level 3 about
+     * certificates or chat, and below level 9 about a right of that level.
      */
     public Outcome unknownRequest(Position at, Optional<Identity> caller, Envelope request) {
         Outcome refusal =
                 request.kind() == Envelope.Kind.COMMAND ? permissions(caller).adminRefusal(at) : null;
-        return refusal == null ? Outcome.rejected(at, Reason.MALFORMED, CommandLevels.unknown(request)) : refusal;
+        String hint = AccessCodec.rightsOfLevelNine(request)
+                .map(later -> "rights " + later.codes() + " do not exist")
+                .orElseGet(() -> CommandLevels.unknown(request));
+        return refusal == null ? Outcome.rejected(at, Reason.MALFORMED, hint) : refusal;
     }
 
     public boolean isEnabled() {
@@ -399,7 +402,7 @@ public final class AccessStateMachine {
     public void restore(DataInputStream in, Level level) throws IOException {
         AccessRules stored;
         try {
-            stored = AccessCodec.decodeStoredRules(SnapshotFormat.readBytes(in, "access rules", MAX_SNAPSHOT_BYTES));
+            stored = AccessCodec.decodeRules(SnapshotFormat.readBytes(in, "access rules", MAX_SNAPSHOT_BYTES));
         } catch (WireException e) {
             throw new IOException("snapshot is damaged: " + e.getMessage());
         }

@@ -81,10 +81,10 @@ public final class Permissions {
     }
 
     public boolean has(Right right, Label queue) {
-        return everywhere.has(right) || on(queue).has(right);
+        return everywhere.allow(right) || on(queue).allow(right);
     }
 
-    /** All rights on one queue. */
+    /** All rights on one queue. The rights on the cluster are none of them. */
     public Rights on(Label queue) {
         Rights all = everywhere;
         String label = queue.toString();
@@ -93,7 +93,7 @@ public final class Permissions {
                 all = all.plus(part.rights());
             }
         }
-        return all;
+        return all.minus(Rights.OF_CLUSTER);
     }
 
     /** @param what it lacks, and on what: {@code the right 'push' on queue 'jobs'} */
@@ -108,6 +108,11 @@ public final class Permissions {
 
     /** Null for an admin. */
     public Outcome adminRefusal(Position at) {
-        return isAdmin() ? null : denied(at, "the right 'admin'");
+        return refusal(at, Right.ADMIN);
+    }
+
+    /** Returns null if the caller has this right on the whole cluster, as an admin does. */
+    public Outcome refusal(Position at, Right right) {
+        return everywhere.allow(right) ? null : denied(at, "the right '" + right.word() + "'");
     }
 }

@@ -129,6 +129,9 @@ public enum LevelRule {
     /** A queue that SQS has created has the setting {@code skipDead}, from its creation or from the raise to this level. */
     SQS_QUEUES_SKIP_DEAD(Level.NINTH),
 
+    /** The rights {@code declare}, {@code backup} and {@code monitor} exist, and a refusal names {@code declare} where it is enough. */
+    NARROW_RIGHTS(Level.NINTH),
+
     /** A dead letter keeps its place in its ordered group, and returns to it. Snapshots store these places. */
     DEAD_LETTER_HOLDS_GROUP(Level.NINTH, "an item with a group that becomes a dead letter"),
 

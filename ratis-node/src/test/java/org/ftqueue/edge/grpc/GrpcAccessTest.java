@@ -188,7 +188,10 @@ class GrpcAccessTest {
                 assertThat(isDenied(method, channel))
                         .as("%s with '%s'", name, needed)
                         .isFalse();
-                Rights others = Rights.ALL.minus(Rights.of(Right.ADMIN)).minus(needed);
+                Rights others = Rights.ALL
+                        .minus(Rights.OF_CLUSTER)
+                        .minus(needed)
+                        .minus(needed.has(Right.DECLARE) ? Rights.of(Right.MANAGE) : Rights.NONE);
                 node.beginAgain();
                 assertThat(isDenied(method, withKey(others)))
                         .as("%s with '%s'", name, others)

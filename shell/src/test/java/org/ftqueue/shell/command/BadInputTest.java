@@ -263,7 +263,7 @@ class BadInputTest {
             2 | the archive is a zip file; let the name of 'x.tar.gz' end | support-dump --out x.tar.gz
             2 | chat is a right on the whole cluster; name it alone | access grant ann chat,push jobs
             2 | chat is a right on the whole cluster; name it alone | access revoke ann chat jobs
-            2 | there are read, push, take, manage, admin, chat | access grant ann talk
+            2 | there are read, push, take, manage, admin, declare, backup, monitor, chat | access grant ann talk
             2 | is not a mode of chat; there are on, open and off | access chat shut
             2 | --log-lines is 1 to 100000, not 0 | support-dump --log-lines 0
             7 | there is no directory nowhere to write to | support-dump --out nowhere/x.zip

@@ -1,10 +1,12 @@
 package org.ftqueue.wire.level;
 
 import java.util.Locale;
+import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.Rights;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.queue.Op;
@@ -23,6 +25,9 @@ public final class CommandLevels {
     /** The number of the level, or {@link #UNKNOWN}. */
     public static int of(Envelope envelope) {
         if (envelope.machine() == Machine.ACCESS) {
+            if (AccessCodec.rightsOfLevelNine(envelope).isPresent()) {
+                return 9;
+            }
             // Whatever it is: a replica of the first release cannot even read an entry that names this machine.
             return AccessCodec.isAboutSessions(envelope)
                             || AccessCodec.isAboutCertificates(envelope)
@@ -54,6 +59,15 @@ public final class CommandLevels {
     private static String name(Envelope envelope) {
         byte[] command = envelope.command();
         if (envelope.machine() == Machine.ACCESS) {
+            Optional<Rights> later = AccessCodec.rightsOfLevelNine(envelope);
+            if (later.isPresent()) {
+                return "the right '"
+                        + later.get()
+                                .minus(Rights.BELOW_LEVEL_NINE)
+                                .list()
+                                .get(0)
+                                .word() + "'";
+            }
             if (AccessCodec.isAboutChat(envelope)) {
                 return "the right to chat and its switch";
             }

@@ -6,6 +6,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,12 @@ public record QueueAccess(QueueTable queues, Permissions caller, UnknownId unkno
         if (label == null) {
             return needsForUnknownId();
         }
-        return caller.has(right, label) ? null : "the right '" + right.word() + "' on queue " + ref;
+        return caller.has(right, label) ? null : "the right '" + word(right) + "' on queue " + ref;
+    }
+
+    /** Returns the right that a refusal names in place of this one: below level 9, only {@code manage} allows declaring. */
+    String word(Right right) {
+        return (right == Right.DECLARE && !queues.follows(LevelRule.NARROW_RIGHTS) ? Right.MANAGE : right).word();
     }
 
     /** Checks for any right on one queue. */

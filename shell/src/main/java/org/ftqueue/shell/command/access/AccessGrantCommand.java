@@ -33,7 +33,8 @@ final class AccessGrantCommand extends ShellCommand {
             index = "1",
             paramLabel = "RIGHTS",
             completionCandidates = RightWords.class,
-            description = "Comma-separated list of read, push, take, manage and admin; or chat.")
+            description =
+                    "Comma-separated list of read, push, take, declare, manage, backup, monitor and admin; or chat.")
     private String words;
 
     @Parameters(
@@ -43,7 +44,7 @@ final class AccessGrantCommand extends ShellCommand {
             description = {
                 "Pattern for queue labels: * matches any text, ? one character, and a backslash escapes the "
                         + "next character.",
-                "Not for admin and chat."
+                "Not for backup, monitor, admin and chat."
             })
     private String pattern;
 
@@ -53,7 +54,9 @@ final class AccessGrantCommand extends ShellCommand {
             return AccessCommands.changeChat(shell, name, AccessCommand.GrantChat::new);
         }
         Rights rights = RightWords.parse(words);
-        if (pattern == null && !rights.has(Right.ADMIN)) {
+        if (pattern == null
+                && !rights.has(Right.ADMIN)
+                && !rights.minus(Rights.OF_CLUSTER).isEmpty()) {
             throw Failure.usage("on which queues? Give a label or a pattern; '*' is every queue");
         }
         String queues = pattern == null ? AccessGrant.EVERY_QUEUE : pattern;

@@ -149,11 +149,11 @@ record ClusterDefinitions(
                 .isEmpty();
     }
 
-    /** Returns the grants that the scope allows, without {@code admin}. */
+    /** Returns the grants that the scope allows, without the rights on the cluster. */
     SortedMap<Definitions.Holder, Rights> grants(Scope scope) {
         SortedMap<Definitions.Holder, Rights> grants = new TreeMap<>();
         for (AccessGrant grant : access.grants()) {
-            Rights rights = grant.rights().minus(Rights.of(Right.ADMIN));
+            Rights rights = grant.rights().minus(Rights.OF_CLUSTER);
             if (!rights.isEmpty() && scope.allowsPattern(grant.pattern())) {
                 grants.put(new Definitions.Holder(grant.name(), grant.pattern()), rights);
             }
@@ -183,6 +183,6 @@ record ClusterDefinitions(
 
     static boolean gives(AccessGrant grant, Right right, Label queue) {
         return grant.rights().has(Right.ADMIN)
-                || (grant.rights().has(right) && new Glob(grant.pattern()).matches(queue.toString()));
+                || (grant.rights().allow(right) && new Glob(grant.pattern()).matches(queue.toString()));
     }
 }

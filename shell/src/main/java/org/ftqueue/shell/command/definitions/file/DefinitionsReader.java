@@ -181,11 +181,11 @@ public final class DefinitionsReader {
             rights = rights.plus(
                     Rights.of(
                             Right.ofWord(word)
-                                    .filter(right -> right != Right.ADMIN)
+                                    .filter(right -> !Rights.OF_CLUSTER.has(right))
                                     .orElseThrow(
                                             () -> new IllegalArgumentException(
                                                     "'" + Mistakes.name(word)
-                                                            + "' is no right on queues; list some of [read, push, take, manage], and use 'ftq access grant' for admin and chat"))));
+                                                            + "' is no right on queues; list some of [read, push, take, declare, manage], and use 'ftq access grant' for other rights"))));
         }
         return rights;
     }

@@ -102,7 +102,7 @@ class DefinitionsFileTest {
             scope: [*.mail]                             | 1 | in quotes
             scope: b*¶queues: {a: {}}                   | 2 | inside the scope
             scope: b?¶grants: {c: {b*: push}}           | 2 | inside the scope
-            grants: {c: {a: [admin]}}                   | 1 | [read, push, take, manage]
+            grants: {c: {a: [admin]}}                   | 1 | [read, push, take, declare, manage]
             grants: {c: [push]}                         | 1 | must be a mapping
             scope: a¶---¶scope: b                       | 3 | second document
             scope: !env X                               | 1 | tags are not supported
