@@ -118,6 +118,6 @@ final class ExportedQueue {
     }
 
     private String importCommand(Path file, String key) {
-        return "  ftq queue import --key " + key + " " + ShellWord.operands(label) + " " + ShellWord.of(file);
+        return "  ftq queue import --as-new --key " + key + " " + ShellWord.operands(label) + " " + ShellWord.of(file);
     }
 }

@@ -131,10 +131,10 @@ class JobCommandsIT {
         for (String records : List.of(export.out(), done("queue items long -o json"))) {
             Path file = Files.writeString(DESK.home().resolve("long.jsonl"), records);
             assertThat(run("queue import pieces", file.toString()))
-                    .matches(ended -> ended.code() == 0)
+                    .matches(ended -> ended.code() == 2)
                     .extracting(FtqCommand.Ended::err)
                     .asString()
-                    .contains("delivered before", "starts from the beginning");
+                    .contains("delivered before", "start from the beginning");
         }
     }
 

@@ -55,12 +55,13 @@ class JobFilesIT {
                         "\"dueAt\":\"" + due + "\",\"ttl\":\"2h\"",
                         "{\"a.b\":\"ü\"}");
         done("queue create new");
-        assertThat(done("queue import new --key k " + save(exported.out()))).isEqualTo("5\n");
+        assertThat(done("queue import new --as-new --key k " + save(exported.out())))
+                .isEqualTo("5\n");
         assertThat(records("new")).isEqualTo(records("old"));
         assertThat(done("queue export new --group acme").lines()).hasSize(3);
 
         done("queue create listed");
-        done("queue import listed " + save(done("queue items old -o json")));
+        done("queue import listed --as-new " + save(done("queue items old -o json")));
         assertThat(records("listed").subList(0, 4)).isEqualTo(records("old").subList(0, 4));
     }
 
@@ -151,7 +152,7 @@ class JobFilesIT {
     }
 
     @Test
-    void anImportCountsWhatItDoesNotKeepAndCanFillABatch() throws IOException {
+    void anImportRefusesWhatItDoesNotKeepAndCanFillABatch() throws IOException {
         DESK.inProcess()
                 .done(
                         "-e",
@@ -160,21 +161,38 @@ class JobFilesIT {
         done("queue reject source "
                 + done("queue take source --count 2 --lease 1h").split("\t")[0]);
 
-        assertThat(run("queue import copy --dry-run " + save(done("queue items source -o json")))
-                        .err())
+        Ended refused = run("queue import copy " + save(done("queue items source -o json")));
+        assertThat(refused.code()).isEqualTo(2);
+        assertThat(refused.err())
                 .contains(
                         "1 record was exported as dead",
                         "--retry",
                         "1 record was delivered before",
                         "4 records were found with a batch",
                         "2 records were found with expiresAt",
-                        "3 records were found with another queue");
-        assertThat(run("queue import copy --batch new " + save(done("queue export source")))
+                        "--as-new")
+                .doesNotContain("another queue");
+        assertThat(run("queue import copy --dry-run " + save("queue,item\na,1\nb,2\n"))
                         .err())
-                .contains("3 records were found with a batch")
-                .doesNotContain("expiresAt");
+                .contains("from line 3: 1 record was found with another queue");
+        String export = save(done("queue export source")).toString();
+        assertThat(run("queue import copy --batch new " + export).err())
+                .contains("1 record was delivered before")
+                .doesNotContain("with a batch", "expiresAt");
+        assertThat(done("queue size copy")).isEqualTo("0\n");
+        assertThat(done("queue import copy --batch new --as-new " + export)).isEqualTo("3\n");
         assertThat(done("batch show new -o json")).contains("\"pending\":3");
         DESK.inProcess().done("--yes", "-e", "batch remove old; batch remove new");
+    }
+
+    @Test
+    void anOptionDecidesAFileThatCanBeReadInTwoWays() throws IOException {
+        done("queue create doubts");
+        String command = "queue import doubts " + save("item|group\n\"a|x\nb\"|y\n(2 rows)\n");
+        assertThat(run(command + " --odd-rows skip").err()).contains("line 2");
+        assertThat(run(command + " --quotes off").code()).isEqualTo(2);
+        assertThat(done(command + " --quotes off --odd-rows skip")).isEqualTo("2\n");
+        assertThat(done("queue pop doubts --count 9")).isEqualTo("\"a\nb\"\n");
     }
 
     @Test

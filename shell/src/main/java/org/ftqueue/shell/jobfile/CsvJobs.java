@@ -18,7 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a job of each row below the header of a CSV file. Used once. */
 final class CsvJobs {
-    private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt):?");
+    private static final Pattern LINE_END = Pattern.compile("[\r\n]");
+
+    /** What makes a spreadsheet quote a cell, whatever the separator. */
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("^$|[\",;|\t\r\n]");
+
+    /** Of the first column, if the header leaves it unnamed, as pandas and R do for their index. */
+    private static final String INDEX = "column1";
 
     /** Thousands in one country, and a fraction in another. */
     private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}(?![0-9.,])");
@@ -32,62 +38,114 @@ final class CsvJobs {
     /** What each column sets. */
     private final List<RecordField> fields = new ArrayList<>();
 
+    private final CsvLayout layout;
+    private final Consumer<Job> jobs;
+
     private long headerLine;
     private boolean hasTitle;
-    private @Nullable CsvRow last;
+    private boolean headerIsQuoted;
 
-    CsvJobs(JobFile file, FileText text) {
+    /** Whether a rule below the header has shown that the table is drawn for reading, so that spaces align its cells. */
+    private boolean padded;
+
+    private long rowsBelowHeader;
+    private long skipped;
+
+    /** Waits until it is known whether it is the last row. */
+    private @Nullable CsvRow held;
+
+    CsvJobs(JobFile file, FileText text, CsvLayout layout, Consumer<Job> jobs) {
         this.file = file;
         this.text = text;
+        this.layout = layout;
+        this.jobs = jobs;
     }
 
     /** Passes each job on, as {@link JobFile#read}. */
-    void read(CsvLayout layout, Consumer<Job> jobs, Consumer<String> remarks) throws IOException {
+    void read(Consumer<String> remarks) throws IOException {
         CsvRow.parse(file, text, layout.separator(), text::beginRecord, row -> {
             if (row.filled() == 0) {
                 return;
             } else if (row.line() < layout.headerLine()) {
                 hasTitle = true;
             } else if (headerLine > 0) {
-                jobs.accept(job(row));
-                last = row;
+                passHeld(false);
+                held = row;
             } else if (file.hasHeader()) {
                 readHeader(row);
             } else {
-                readHeader(new CsvRow(
-                        row.line(),
-                        IntStream.rangeClosed(1, row.cells().size())
-                                .mapToObj(i -> "column" + i)
-                                .toList()));
-                jobs.accept(job(row));
+                List<String> numbered = IntStream.rangeClosed(1, row.cells().size())
+                        .mapToObj(i -> "column" + i)
+                        .toList();
+                readHeader(new CsvRow(row.line(), numbered, row.quoted()));
+                held = row;
             }
         });
+        passHeld(true);
         if (headerLine == 0 && hasTitle) {
             throw file.mistake(layout.headerLine(), "the file ends before its header");
         }
-        remarkOnGuesses(remarks);
+        reportOtherRows(remarks);
     }
 
-    private void remarkOnGuesses(Consumer<String> remarks) {
-        if (file.headerLine().isEmpty() && hasTitle) {
-            remarks.accept(file.source() + ": line " + headerLine
-                    + " is the header, and the text above it is skipped; --header-line names another line");
+    private void passHeld(boolean last) {
+        CsvRow row = held;
+        if (row == null) {
+            return;
         }
-        if (file.headerLine().isEmpty() && file.rows() && names.size() == 1) {
-            remarks.accept(file.source() + " is read as CSV with the one column " + Excerpts.quote(names.get(0))
-                    + "; for lines without a header, use --no-header or 'ftq queue push --file'");
-        } else if (file.rows() && file.hasHeader() && headerLine > 0) {
-            remarks.accept(file.source() + ": the header in line " + headerLine + " is "
-                    + Excerpts.quote(String.join(", ", names)) + "; if that row is a job, use --no-header");
+        boolean first = rowsBelowHeader++ == 0;
+        Optional<Decoration> odd = file.oddRows().equals(Optional.of(JobFile.OddRows.KEEP))
+                ? Optional.empty()
+                : Decoration.of(row, names, first, last);
+        if (odd.isEmpty()) {
+            checkQuotes(row);
+            jobs.accept(job(padded ? row.trimmed() : row));
+        } else if (file.oddRows().isPresent()) {
+            padded |= first && odd.get() == Decoration.RULE;
+            skipped++;
+        } else {
+            throw file.ambiguous(
+                    row.line(),
+                    "the row looks like " + odd.get().title()
+                            + "; add --odd-rows skip to leave such rows out, or --odd-rows keep to make them jobs");
         }
-        if (last != null && TOTAL.matcher(CsvRow.trim(last.cells().get(0))).matches()) {
-            remarks.accept(
-                    file.source() + ", line " + last.line() + ": looks like a row of totals, but becomes an item too");
+    }
+
+    /** Refuses quotes that are text if the file has no quoting: around what may be several rows, or around a cell that needs none. */
+    private void checkQuotes(CsvRow row) {
+        if (file.quotes().isPresent() || !layout.mayLackQuoting(file)) {
+            return;
+        }
+        for (int column : row.quoted()) {
+            String cell = row.cells().get(column);
+            boolean mayBeRows =
+                    LINE_END.matcher(cell).find() && (names.size() == 1 || cell.contains(layout.separator()));
+            if (mayBeRows || (!headerIsQuoted && !NEEDS_QUOTES.matcher(cell).find())) {
+                throw file.ambiguous(
+                        row.line(),
+                        "the quotes in column " + (column + 1) + " may enclose "
+                                + (mayBeRows ? "one cell of several lines" : "the cell")
+                                + ", or be text; add --quotes on for the file of a spreadsheet, or --quotes off to keep each quote");
+            }
+        }
+    }
+
+    private void reportOtherRows(Consumer<String> remarks) {
+        if (headerLine > 0 && file.headerLine().isEmpty() && (file.rows() || hasTitle)) {
+            remarks.accept(file.source() + ": line " + headerLine + " is the header, "
+                    + Excerpts.quote(String.join(", ", names))
+                    + (hasTitle
+                            ? ", and the text above it is skipped; --header-line names another line"
+                            : "; with --no-header, it is a job"));
+        }
+        if (skipped > 0) {
+            remarks.accept(file.source() + ": odd rows that are skipped: " + skipped);
         }
     }
 
     private void readHeader(CsvRow header) {
         headerLine = header.line();
+        headerIsQuoted = !header.quoted().isEmpty();
         Set<String> seen = new HashSet<>();
         for (String cell : header.cells()) {
             String name = CsvRow.trim(cell);
@@ -153,7 +211,6 @@ final class CsvJobs {
     /** A row of another width is usually a cell without its quotes, or a file that was cut off. */
     private void checkShape(CsvRow row) {
         List<String> cells = row.cells();
-        boolean repeatsHeader = names.size() > 1;
         for (int i = 0; i < Math.max(names.size(), cells.size()); i++) {
             String name = i < names.size() ? names.get(i) : "";
             String cell = i < cells.size() ? CsvRow.trim(cells.get(i)) : "";
@@ -164,26 +221,26 @@ final class CsvJobs {
                         "the row ends before its cell for " + Excerpts.quote(name)
                                 + "; give each row as many cells as the header in line " + headerLine
                                 + ", and quote cells with line breaks");
-            } else if (name.isEmpty() && !cell.isEmpty()) {
+            } else if (name.isEmpty() && !cell.isEmpty() && !isIndex(i)) {
                 throw file.mistake(
                         row.line(),
                         i + 1L,
                         "the header in line " + headerLine + " has no name for " + Excerpts.quote(cell)
                                 + "; name the column, quote a cell that contains the separator, or give --header-line");
             }
-            repeatsHeader &= cell.equals(name);
         }
-        if (repeatsHeader) {
-            throw file.mistake(row.line(), 1, "the header is repeated; remove this line");
-        }
+    }
+
+    private boolean isIndex(int column) {
+        return file.rows() && column == 0 && names.get(0).isEmpty() && !names.contains(INDEX);
     }
 
     private String asJson(CsvRow row) {
         StringBuilder json = new StringBuilder("{");
         for (int i = 0; i < names.size(); i++) {
-            if (!names.get(i).isEmpty()) {
-                JsonStringEncoder.getInstance()
-                        .quoteAsString(names.get(i), json.append(json.length() > 1 ? ",\"" : "\""));
+            String name = isIndex(i) && !CsvRow.trim(row.cells().get(i)).isEmpty() ? INDEX : names.get(i);
+            if (!name.isEmpty()) {
+                JsonStringEncoder.getInstance().quoteAsString(name, json.append(json.length() > 1 ? ",\"" : "\""));
                 JsonStringEncoder.getInstance().quoteAsString(row.cells().get(i), json.append("\":\""));
                 json.append('"');
             }

@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,7 @@ record CsvLayout(String separator, long headerLine) {
 
     private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
     private static final Pattern VALUE = Pattern.compile("[-+]?[0-9][-+0-9.,:/ TZ]*+|[^@ ]++@[^@ ]++|https?://.*+");
+    private static final String POWERSHELL_TYPE = "#TYPE ";
     private static final int MAX_TITLE_ROWS = 20;
 
     /** A possible header among the rows that a separator gives. */
@@ -46,7 +48,9 @@ record CsvLayout(String separator, long headerLine) {
         boolean declares = declared.lookingAt();
         Optional<String> given =
                 file.separator().or(() -> declares ? Optional.of(declared.group(1)) : Optional.empty());
-        int firstLine = file.headerLine().filter(any -> file.hasHeader()).orElse(declares ? 2 : 1);
+        int firstLine = file.headerLine()
+                .filter(any -> file.hasHeader())
+                .orElse(declares || head.startsWith(POWERSHELL_TYPE) ? 2 : 1);
         List<Candidate> candidates = new ArrayList<>();
         for (String separator : given.map(List::of).orElse(SEPARATORS)) {
             List<CsvRow> rows = rows(file, head, separator, firstLine);
@@ -76,6 +80,14 @@ record CsvLayout(String separator, long headerLine) {
                         .orElse((long) firstLine));
     }
 
+    /** Returns whether some programs write such a file without any quoting, as {@code mysql -B} and {@code psql -A} do. */
+    boolean mayLackQuoting(JobFile file) {
+        return separator.equals("\t")
+                || separator.equals("|")
+                || (separator.equals(NO_SEPARATOR)
+                        && file.source().toLowerCase(Locale.ROOT).endsWith(".tsv"));
+    }
+
     /** Returns whether a cell looks like data rather than the name of a column. */
     static boolean isValue(String cell) {
         return VALUE.matcher(CsvRow.trim(cell)).matches();
@@ -89,7 +101,9 @@ record CsvLayout(String separator, long headerLine) {
             // The rows before it decide. A real mistake is reported when the file is read.
         }
         return rows.stream()
-                .dropWhile(row -> row.line() < firstLine || row.filled() == 0)
+                .dropWhile(row -> row.line() < firstLine
+                        || row.filled() == 0
+                        || (file.headerLine().isEmpty() && Decoration.hasOnlyDashes(row)))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.ftqueue.records.RecordField;
@@ -17,10 +18,14 @@ import org.ftqueue.shell.environment.Failure;
  * The cells of one row of a CSV file.
  *
  * @param line where it begins, from 1
+ * @param quoted the indexes of the cells that were in quotes
  */
-record CsvRow(long line, List<String> cells) {
+record CsvRow(long line, List<String> cells, List<Integer> quoted) {
     /** As many as a spreadsheet has. */
     private static final int MAX_CELLS = 16_384;
+
+    /** No text has it, since the reader refuses it. */
+    private static final char NO_QUOTE = '\0';
 
     /** Returns how many cells are not blank. */
     int filled() {
@@ -29,6 +34,11 @@ record CsvRow(long line, List<String> cells) {
             filled += trim(cells.get(i)).isEmpty() ? 0 : 1;
         }
         return filled;
+    }
+
+    /** Returns it with each cell as {@link #trim} leaves it. */
+    CsvRow trimmed() {
+        return new CsvRow(line, cells.stream().map(CsvRow::trim).toList(), quoted);
     }
 
     /** Returns a cell without the invisible characters around it. */
@@ -55,6 +65,7 @@ record CsvRow(long line, List<String> cells) {
         Cells cells = new Cells(file, begins);
         try (CsvReader<CsvRow> reader = CsvReader.builder()
                 .fieldSeparator(separator)
+                .quoteCharacter(file.quotes().equals(Optional.of(JobFile.Quotes.OFF)) ? NO_QUOTE : '"')
                 .skipEmptyLines(false)
                 .allowUnclosedQuote(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
@@ -65,7 +76,7 @@ record CsvRow(long line, List<String> cells) {
             throw error.getCause() instanceof Failure own
                     ? own
                     : cells.mistake(
-                            "a cell that begins with a quote must end with one, and each quote inside it must be doubled");
+                            "a cell that begins with a quote must end with one, and each quote inside it must be doubled; if quotes are text, add --quotes off");
         }
     }
 
@@ -74,6 +85,7 @@ record CsvRow(long line, List<String> cells) {
         private final JobFile file;
         private final LongConsumer begins;
         private List<String> cells = new ArrayList<>();
+        private List<Integer> quotedCells = new ArrayList<>();
 
         Cells(JobFile file, LongConsumer begins) {
             this.file = file;
@@ -84,6 +96,7 @@ record CsvRow(long line, List<String> cells) {
         protected void handleBegin(long line) {
             begins.accept(line);
             cells = new ArrayList<>();
+            quotedCells = new ArrayList<>();
         }
 
         @Override
@@ -92,11 +105,14 @@ record CsvRow(long line, List<String> cells) {
                 throw mistake("a row has at most " + MAX_CELLS + " cells");
             }
             cells.add(new String(text, offset, length));
+            if (quoted) {
+                quotedCells.add(index);
+            }
         }
 
         @Override
         protected CsvRow buildRecord() {
-            return new CsvRow(getStartingLineNumber(), cells);
+            return new CsvRow(getStartingLineNumber(), cells, quotedCells);
         }
 
         Failure mistake(String problem) {

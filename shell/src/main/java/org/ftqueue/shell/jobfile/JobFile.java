@@ -18,6 +18,8 @@ import org.ftqueue.shell.environment.Failure;
  * @param groupFrom  with {@code rows}, the column that has the group
  * @param encoding   of a file without a byte-order mark; empty for UTF-8
  * @param headerLine of a CSV file, from 1; or {@link #NO_HEADER}
+ * @param quotes     empty to refuse a file in which they can be read in both ways
+ * @param oddRows    empty to refuse a file that has one
  */
 public record JobFile(
         String source,
@@ -25,7 +27,21 @@ public record JobFile(
         Optional<String> groupFrom,
         Optional<Charset> encoding,
         Optional<String> separator,
-        Optional<Integer> headerLine) {
+        Optional<Integer> headerLine,
+        Optional<Quotes> quotes,
+        Optional<OddRows> oddRows) {
+    /** Whether a quote at the start of a cell encloses the cell, or is text. */
+    public enum Quotes {
+        ON,
+        OFF
+    }
+
+    /** What becomes of a row that looks like a rule, a count, a total or a repeated header. */
+    public enum OddRows {
+        SKIP,
+        KEEP
+    }
+
     /** Stands for the line of the header if the first row is data. The columns are then called column1, column2 and so on. */
     public static final int NO_HEADER = 0;
 
@@ -35,18 +51,18 @@ public record JobFile(
     /**
      * Passes each job to {@code jobs}, in order, and holds one at a time. Blocks until the input ends.
      *
-     * @param remarks gets a line for each guess that the user should check
+     * @param remarks gets lines that say which rows were not read as jobs
      * @throws Failure at the first mistake, with its line and column
      */
     public void read(InputStream in, Consumer<Job> jobs, Consumer<String> remarks) throws IOException {
         FileText text = new FileText(this, in);
         String head = text.head();
         if (!isJson(head.stripLeading())) {
-            new CsvJobs(this, text).read(CsvLayout.of(this, head), jobs, remarks);
+            new CsvJobs(this, text, CsvLayout.of(this, head), jobs).read(remarks);
         } else if (rows) {
             new JsonRows(this, text).read(jobs);
         } else {
-            new JsonRecords(this, text, remarks).read(jobs);
+            new JsonRecords(this, text).read(jobs);
         }
     }
 
@@ -67,6 +83,11 @@ public record JobFile(
     /** Returns the failure for a mistake that concerns a whole record. */
     public Failure mistake(long line, String problem) {
         return Failure.configuration(source + ", line " + line + ": " + problem);
+    }
+
+    /** Returns the failure for a record that can be read in two ways. */
+    Failure ambiguous(long line, String choice) {
+        return Failure.usage(source + ", line " + line + ": " + choice);
     }
 
     /** Returns the failure for a mistake in a column: a cell of CSV or a character, from 1. */

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.ftqueue.records.Job;
 import org.ftqueue.records.JobBuilder;
@@ -20,14 +18,11 @@ import org.ftqueue.text.Excerpts;
 final class JsonRecords {
     private final JobFile file;
     private final FileText text;
-    private final Consumer<String> remarks;
-    private final Set<String> warned = new HashSet<>();
 
     /** The line of the record that is being read, unless that is written over several lines; otherwise 0. */
     private long openLine;
 
-    JsonRecords(JobFile file, FileText text, Consumer<String> remarks) {
-        this.remarks = remarks;
+    JsonRecords(JobFile file, FileText text) {
         this.file = file;
         this.text = text;
     }
@@ -127,13 +122,10 @@ final class JsonRecords {
         } else if (field.isPast()) {
             job.set(field, json.getText());
         } else {
-            JsonFields.read(json, field, job, this::warn);
-        }
-    }
-
-    private void warn(String mistake) {
-        if (warned.add(mistake)) {
-            remarks.accept(file.source() + ": " + mistake);
+            JsonFields.read(json, field, job, doubt -> {
+                throw file.ambiguous(
+                        json.currentTokenLocation().getLineNr(), doubt + "; if the key is meant, write it in quotes");
+            });
         }
     }
 

@@ -21,6 +21,8 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.records.Job;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.jobfile.JobFile.OddRows;
+import org.ftqueue.shell.jobfile.JobFile.Quotes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,12 +32,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file gives the jobs that its author meant, or a message with the place and the cause. */
 class JobFileTest {
-    private static final JobFile RECORDS =
-            new JobFile("f", false, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-    private static final JobFile ROWS =
-            new JobFile("f", true, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-    private static final JobFile TENANTS =
-            new JobFile("f", true, Optional.of("Tenant"), Optional.empty(), Optional.empty(), Optional.empty());
+    private static final JobFile RECORDS = new JobFile(
+            "f",
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    private static final JobFile ROWS = new JobFile(
+            "f",
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    private static final JobFile TENANTS = new JobFile(
+            "f",
+            true,
+            Optional.of("Tenant"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     private final List<String> remarks = new ArrayList<>();
 
@@ -77,8 +100,15 @@ class JobFileTest {
     void anEncodingWithoutAMarkMustBeNamed(Charset encoding, String cause, String remedy) throws IOException {
         byte[] saved = "item\ncafé\n".getBytes(encoding);
         assertThatThrownBy(() -> read(RECORDS, saved)).hasMessageContainingAll(cause, remedy);
-        var named =
-                new JobFile("f", false, Optional.empty(), Optional.of(encoding), Optional.empty(), Optional.empty());
+        var named = new JobFile(
+                "f",
+                false,
+                Optional.empty(),
+                Optional.of(encoding),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         assertThat(bodies(read(named, saved))).containsExactly("café");
     }
 
@@ -87,13 +117,21 @@ class JobFileTest {
         read(RECORDS, "Jobs\nitem\ncafé\n");
         assertThat(String.join("\n", remarks)).contains("line 2 is the header");
 
-        read(ROWS, "ann\nben\nTotal\n");
-        assertThat(String.join("\n", remarks)).contains("the one column 'ann'", "line 3: looks like a row of totals");
+        read(ROWS, "ann\nben\n");
+        assertThat(String.join("\n", remarks)).contains("line 1 is the header, 'ann'");
 
         Charset cyrillic = Charset.forName("windows-1251");
         byte[] saved = "x:y\nname:2026\nПривет:7\n".getBytes(cyrillic);
         assertThatThrownBy(() -> read(ROWS, saved)).hasMessageContainingAll("line 3, column 1", "--encoding");
-        var given = new JobFile("f", true, Optional.empty(), Optional.of(cyrillic), Optional.of(":"), Optional.of(2));
+        var given = new JobFile(
+                "f",
+                true,
+                Optional.empty(),
+                Optional.of(cyrillic),
+                Optional.of(":"),
+                Optional.of(2),
+                Optional.empty(),
+                Optional.empty());
         assertThat(bodies(read(given, saved))).containsExactly("{\"name\":\"Привет\",\"2026\":\"7\"}");
     }
 
@@ -101,7 +139,14 @@ class JobFileTest {
     void theHeaderOfRowsIsShownAndCanBeAbsent() throws IOException {
         String rows = "f81d4fae,acme\nc0ffee00,zeta\n";
         var without = new JobFile(
-                "f", true, Optional.of("column2"), Optional.empty(), Optional.empty(), Optional.of(JobFile.NO_HEADER));
+                "f",
+                true,
+                Optional.of("column2"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(JobFile.NO_HEADER),
+                Optional.empty(),
+                Optional.empty());
 
         read(ROWS, rows);
 
@@ -109,6 +154,94 @@ class JobFileTest {
         assertThat(bodies(read(without, rows)))
                 .hasSize(2)
                 .startsWith("{\"column1\":\"f81d4fae\",\"column2\":\"acme\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\t", "|"})
+    void quotesThatMaySwallowRowsNeedAnOption(String separator) throws IOException {
+        String text = "group~item\na~\"Stop, she said\nb~second\nc~that was all.\"\nd~fourth\n".replace("~", separator);
+        for (JobFile file : List.of(RECORDS, ROWS)) {
+            assertThatThrownBy(() -> read(file, text))
+                    .hasMessageContainingAll("f, line 2: the quotes in column 2", "--quotes on", "--quotes off");
+        }
+        assertThat(bodies(read(with(RECORDS, Quotes.OFF, null), text)))
+                .containsExactly("\"Stop, she said", "second", "that was all.\"", "fourth");
+        assertThat(read(with(RECORDS, Quotes.ON, null), text)).hasSize(2);
+    }
+
+    @Test
+    void quotesThatNoSpreadsheetWritesNeedAnOption() throws IOException {
+        String titles = "item\tgroup\n\"Heroes\"\ta\n";
+        assertThatThrownBy(() -> read(RECORDS, titles)).hasMessageStartingWith("f, line 2: the quotes in column 1");
+        assertThat(bodies(read(with(RECORDS, Quotes.OFF, null), titles + "\"Heroes\" live\tb\n")))
+                .containsExactly("\"Heroes\"", "\"Heroes\" live");
+
+        assertThat(bodies(read(RECORDS, "\"item\"\t\"group\"\n\"Heroes\"\t\"a\"\n")))
+                .containsExactly("Heroes");
+        assertThat(bodies(read(RECORDS, "item\tgroup\n\"Low, live\"\t\"\"\n"))).containsExactly("Low, live");
+        assertThat(bodies(read(RECORDS, titles.replace('\t', ',')))).containsExactly("Heroes");
+    }
+
+    static Stream<Arguments> decoratedTables() {
+        return Stream.of(
+                arguments("item\n17\n8\n(2 rows)\n", "4: the row looks like a count"),
+                arguments("item|group\n17|a\n8|b\n(2 Zeilen)\n", "4: the row looks like a count"),
+                arguments(" item \n------\n   17\n    8\n(2 rows)\n\n", "2: the row looks like a rule"),
+                arguments(
+                        " item | group \n------+-------\n   17 | a\n    8 | b\n(2 rows)\n",
+                        "2: the row looks like a rule"),
+                arguments("item,group\n----,-\n17,a\n8,b\n\n(2 rows affected)\n", "2: the row looks like a rule"),
+                arguments("| item | group |\n|:--|--:|\n| 17 | a |\n| 8 | b |\n", "2: the row looks like a rule"),
+                arguments(
+                        "+------+\n| item |\n+------+\n|   17 |\n|    8 |\n+------+\n2 rows in set (0.00 sec)\n",
+                        "3: the row looks like a rule"),
+                arguments("item\n17\nitem\n8\n", "3: the row looks like the header again"),
+                arguments("item,group\n17,a\nitem,group\n8,b\n", "3: the row looks like the header again"),
+                arguments("item;group\n17;a\n8;b\nTotal;25\n;\n", "4: the row looks like a row of totals"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("decoratedTables")
+    void aRowThatAToolAddsNeedsAnOption(String text, String message) throws IOException {
+        for (JobFile file : List.of(RECORDS, ROWS)) {
+            assertThatThrownBy(() -> read(file, text))
+                    .hasMessageStartingWith("f, line " + message)
+                    .hasMessageContainingAll("--odd-rows skip", "--odd-rows keep");
+        }
+        assertThat(bodies(read(with(RECORDS, null, OddRows.SKIP), text))).containsExactly("17", "8");
+        assertThat(bodies(read(with(ROWS, null, OddRows.SKIP), text)))
+                .hasSize(2)
+                .first()
+                .asString()
+                .startsWith("{\"item\":\"17\"");
+    }
+
+    @Test
+    void oddRowsCanBeJobsAndOrdinaryOnesNeedNoOption() throws IOException {
+        assertThat(bodies(read(with(RECORDS, null, OddRows.KEEP), "item\n---\nitem\n(2 rows)\nTotal\n")))
+                .containsExactly("---", "item", "(2 rows)", "Total");
+        assertThat(bodies(read(RECORDS, "item\nTotal\n-\n-5\n(2)\n 7\n")))
+                .containsExactly("Total", "-", "-5", "(2)", " 7");
+    }
+
+    @Test
+    void theFilesOfPowerShellAndPandasAreRead() throws IOException {
+        assertThat(bodies(read(ROWS, "#TYPE System.Object\r\n\"Id\"\r\n\"17\"\r\n")))
+                .containsExactly("{\"Id\":\"17\"}");
+        assertThat(bodies(read(ROWS, ",name\n0,ann\n1,ben\n")))
+                .containsExactly("{\"column1\":\"0\",\"name\":\"ann\"}", "{\"column1\":\"1\",\"name\":\"ben\"}");
+    }
+
+    private static JobFile with(JobFile file, Quotes quotes, OddRows oddRows) {
+        return new JobFile(
+                "f",
+                file.rows(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.ofNullable(quotes),
+                Optional.ofNullable(oddRows));
     }
 
     @Test
@@ -184,7 +317,7 @@ class JobFileTest {
                 arguments(RECORDS, "group,item\na,b,c", "2, column 3: the header in line 1 has no name for 'c'"),
                 arguments(RECORDS, "item,group\na,b\nc", "3, column 2: the row ends before"),
                 arguments(RECORDS, "group,item\na,", "2, column 2: the record has no item"),
-                arguments(RECORDS, "item,group\na,b\nitem,group\n", "3, column 1: the header is repeated"),
+                arguments(RECORDS, "item\tgroup\n\"Heroes\" live\ta", "2, column 1: a cell that begins with a quote"),
                 arguments(RECORDS, "item,attributes\na,b=c", "2, column 2: attributes: write them as a JSON object"),
                 arguments(RECORDS, "id,item,holder.identity\n1-0,'=a,", "1, column 3: this is a listing as CSV"),
                 arguments(

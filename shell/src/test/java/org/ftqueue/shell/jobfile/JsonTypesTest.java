@@ -23,8 +23,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JsonTypesTest {
     private static final List<String> VALUES =
             List.of("null", "false", "true", "0", "12", "-1", "''", "[]", "{}", "[1]", "{'a':1}");
-    private static final JobFile FILE =
-            new JobFile("f", false, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    private static final JobFile FILE = new JobFile(
+            "f",
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     private final List<String> warnings = new ArrayList<>();
 
@@ -43,15 +50,17 @@ class JsonTypesTest {
     void eachTypeHasOneMeaning(String field, String meanings) throws IOException {
         for (int i = 0; i < VALUES.size(); i++) {
             String record = "{'" + field + "':" + VALUES.get(i) + (field.equals("item") ? "}" : ",'item':'a'}");
-            assertThat(List.of(imported(record), pushed(record))).as(record).containsOnly(meanings.split(" +", -1)[i]);
+            String meaning = meanings.split(" +", -1)[i];
+            assertThat(pushed(record)).as(record).isEqualTo(meaning);
+            assertThat(imported(record)).as(record).isEqualTo(warnings.isEmpty() ? meaning : "refused");
+            warnings.clear();
         }
     }
 
     @Test
-    void anImportWarnsOnceOfTheKeyZero() throws IOException {
-        imported("{'item':'a','unique':0}\n{'item':'b','unique':0}");
-
-        assertThat(warnings).singleElement().asString().contains("duplicates of one");
+    void anImportTakesTheKeyZeroOnlyInQuotes() throws IOException {
+        assertThat(imported("{'item':'a','unique':0}")).isEqualTo("refused");
+        assertThat(imported("{'item':'a','unique':'0'}")).isEqualTo("set");
     }
 
     private String imported(String record) throws IOException {

@@ -18,7 +18,15 @@ public final class RecordFuzzing implements FuzzTarget {
     public void run(byte[] input) throws IOException {
         for (boolean rows : new boolean[] {false, true}) {
             try {
-                new JobFile("f", rows, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
+                new JobFile(
+                                "f",
+                                rows,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty())
                         .read(new ByteArrayInputStream(input), job -> {}, remark -> {});
             } catch (Failure refusal) {
                 assertThat(refusal.getMessage()).isNotBlank();

@@ -1,7 +1,9 @@
 package org.ftqueue.shell.command.queue.load;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.ftqueue.shell.environment.Encodings;
 import org.ftqueue.shell.environment.Failure;
@@ -40,6 +42,18 @@ final class FileOptions {
             description = "With --rows: the first CSV row is a job. The columns are called column1, column2, ….")
     private boolean noHeader;
 
+    @Option(
+            names = "--quotes",
+            paramLabel = "on|off",
+            description = "Whether quotes enclose CSV cells; off keeps them as text (default: on, unless in doubt).")
+    private @Nullable String quotes;
+
+    @Option(
+            names = "--odd-rows",
+            paramLabel = "skip|keep",
+            description = "For CSV rows that look like a rule, a count, a total or the header (default: refuse).")
+    private @Nullable String oddRows;
+
     /** Returns them for the file that messages name so. Throws a {@link Failure} if one is wrong. */
     JobFile of(String source) {
         if (groupFrom != null && !rows) {
@@ -55,7 +69,9 @@ final class FileOptions {
                 Optional.ofNullable(groupFrom),
                 Optional.ofNullable(encoding).map(Encodings::named),
                 Optional.ofNullable(separator).map(FileOptions::character),
-                noHeader ? Optional.of(JobFile.NO_HEADER) : Optional.ofNullable(headerLine));
+                noHeader ? Optional.of(JobFile.NO_HEADER) : Optional.ofNullable(headerLine),
+                choice("--quotes", quotes, JobFile.Quotes.values()),
+                choice("--odd-rows", oddRows, JobFile.OddRows.values()));
     }
 
     /** Returns them as they are typed. */
@@ -65,10 +81,22 @@ final class FileOptions {
         Optional.ofNullable(encoding).ifPresent(value -> words.add("--encoding=" + value));
         Optional.ofNullable(separator).ifPresent(value -> words.add("--separator=" + value));
         Optional.ofNullable(headerLine).ifPresent(value -> words.add("--header-line=" + value));
+        Optional.ofNullable(quotes).ifPresent(value -> words.add("--quotes=" + value));
+        Optional.ofNullable(oddRows).ifPresent(value -> words.add("--odd-rows=" + value));
         if (noHeader) {
             words.add("--no-header");
         }
         return words;
+    }
+
+    private static <T extends Enum<T>> Optional<T> choice(String option, @Nullable String typed, T[] values) {
+        List<String> words = Arrays.stream(values)
+                .map(value -> value.name().toLowerCase(Locale.ROOT))
+                .toList();
+        if (typed != null && !words.contains(typed)) {
+            throw Failure.usage(option + " is " + String.join(" or ", words));
+        }
+        return Optional.ofNullable(typed).map(word -> values[words.indexOf(word)]);
     }
 
     private static String character(String typed) {

@@ -15,7 +15,6 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail.MissingQueue;
 import org.ftqueue.records.Job;
-import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.Invocation;
@@ -42,6 +41,7 @@ final class Import {
      * What the user asked for.
      *
      * @param skip how many records at the start are only checked
+     * @param asNew whether records may lose their past
      */
     record Plan(
             Label queue,
@@ -50,6 +50,7 @@ final class Import {
             Optional<Label> key,
             Optional<Label> batch,
             long skip,
+            boolean asNew,
             boolean dryRun) {}
 
     private final Plan plan;
@@ -134,7 +135,7 @@ final class Import {
     private void check(QueueRef queue, int maxBytes, Spool spool) throws IOException {
         boolean toGroup = shell.cluster().isGroup();
         List<String> remarks = new ArrayList<>();
-        NotKept notKept = new NotKept(plan.queue(), plan.batch());
+        NotKept notKept = new NotKept(plan.batch());
         input.read(job -> {
             if (records++ < plan.skip()) {
                 return;
@@ -162,12 +163,8 @@ final class Import {
         if (records < plan.skip()) {
             throw Failure.usage("--skip is " + plan.skip() + ", but the number of records is " + records);
         }
-        notKept.warn(shell.output());
-        if (notKept.repeatsWork()
-                && !plan.dryRun()
-                && shell.canAsk()
-                && !work.blocking(() -> shell.agrees("push copies of jobs that have run before"))) {
-            throw new Failure(ExitCode.REJECTED, "the import was not confirmed");
+        if (!plan.asNew()) {
+            notKept.refuse(file.source());
         }
         spool.rewind();
     }
@@ -201,6 +198,9 @@ final class Import {
         List<String> again = new ArrayList<>(List.of("queue", "import", "--skip", Long.toString(stored)));
         again.addAll(plan.reading().words());
         plan.batch().ifPresent(name -> again.add("--batch=" + name));
+        if (plan.asNew()) {
+            again.add("--as-new");
+        }
         again.addAll(List.of("--", plan.queue().toString(), plan.file().toString()));
         return failure.at(new Failure.Step(
                 failure.request().isPresent()

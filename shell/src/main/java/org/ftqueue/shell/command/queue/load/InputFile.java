@@ -25,15 +25,15 @@ record InputFile(Path path, FileOptions options, Invocation shell, PartialWork w
         return options.of(isStandardInput() ? "standard input" : path.toString());
     }
 
-    /** Passes each job on, with a progress bar, and then prints what was guessed. Blocks until the input ends. */
+    /** Passes each job on, with a progress bar, and then prints which rows were no jobs. Blocks until the input ends. */
     void read(Consumer<Job> jobs) throws IOException {
-        List<String> guesses = new ArrayList<>();
+        List<String> remarks = new ArrayList<>();
         boolean sized = !isStandardInput() && Files.isRegularFile(path);
         try (InputStream in = work.blocking(() -> shell.dataInput(path));
                 Progress progress = sized ? shell.progress("check", Files.size(path)) : Progress.silent()) {
-            format().read(watched(in, progress), jobs, guesses::add);
+            format().read(watched(in, progress), jobs, remarks::add);
         } finally {
-            guesses.forEach(guess -> shell.output().remark("ftq: " + guess));
+            remarks.forEach(line -> shell.output().remark("ftq: " + line));
         }
     }
 

@@ -62,6 +62,11 @@ public final class QueueImport extends ShellCommand implements DashedWords {
     private @Nullable String batch;
 
     @Option(
+            names = "--as-new",
+            description = "Also push records that have run, or would lose their batch or expiry. Their effects repeat.")
+    private boolean asNew;
+
+    @Option(
             names = "--retry",
             description = "Retry each exported dead letter with the body of its record. It stays the same job.")
     private boolean retry;
@@ -78,6 +83,8 @@ public final class QueueImport extends ShellCommand implements DashedWords {
     protected ExitCode run(Invocation shell) {
         if (fromStart && !retry) {
             throw Failure.usage("--from-start goes with --retry");
+        } else if (asNew && retry) {
+            throw Failure.usage("--retry keeps each job, and --as-new makes a new one; give only one of them");
         } else if (skip < 0) {
             throw Failure.usage("--skip is " + skip + "; it must be at least 0");
         } else if (key != null && (key.isEmpty() || Item.of(key).length > Label.MAX_BYTES)) {
@@ -92,6 +99,7 @@ public final class QueueImport extends ShellCommand implements DashedWords {
                 Optional.ofNullable(key).map(Label::of),
                 Invocation.checked(() -> Optional.ofNullable(batch).map(Label::of)),
                 skip,
+                asNew,
                 dryRun);
         return retry ? new RepairImport(plan, fromStart, shell).run() : shell.print(new Import(plan, shell).run());
     }
