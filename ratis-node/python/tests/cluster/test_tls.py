@@ -21,9 +21,8 @@ class TlsTest(WithNodes):
         cls.directory = Path.home() / "cluster"
         cls.certs, cls.address = cls.directory / "certs", resolve().addresses[0]
         ftq("cert", "client", "ann", "--dir", cls.certs)
-        for identity, rights in (("admin", ["admin"]), ("ann", ["push", "py-*"]), ("bob", ["push,take", "py-*"])):
+        for identity, rights in (("ann", ["push", "py-*"]), ("bob", ["push,take", "py-*"])):
             ftq("access", "grant", identity, *rights)
-        ftq("access", "enable")
         cls.key = ftq("access", "key", "bob")
         cls.authority = Path.home() / "authority.crt"
         cls.authority.write_text("-----BEGIN" + (cls.certs / "ann.pem").read_text().split("-----BEGIN")[-1])

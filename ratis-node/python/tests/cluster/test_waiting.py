@@ -12,7 +12,7 @@ class WaitingTest(WithNodes):
 
     @classmethod
     def setUpClass(cls):
-        ftq("-e", "access grant admin admin; access grant dan push,take 'py-*'; access enable")
+        ftq("access", "grant", "dan", "push,take", "py-*")
         cls.key = ftq("access", "key", "dan")
 
     def setUp(self):

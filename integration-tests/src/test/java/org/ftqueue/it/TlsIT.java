@@ -55,8 +55,8 @@ class TlsIT {
     }
 
     private Tls client(CertificateAuthority issuer, Validity validity) throws IOException {
-        Path file = Files.createTempFile(certificates, "ann", ".pem");
-        write(file, issuer, Role.CLIENT, "ann", validity);
+        Path file = Files.createTempFile(certificates, "admin", ".pem");
+        write(file, issuer, Role.CLIENT, "admin", validity);
         return Tls.ofClient(file);
     }
 
@@ -95,16 +95,16 @@ class TlsIT {
         TlsConfig tls = new TlsConfig(certificates, TlsConfig.Mode.REQUIRED);
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), alone, Optional.of(tls))) {
             ClientOptions plain = ClientOptions.of(cluster.addresses());
-            Tls ann = client(authority, GOOD);
-            cluster.reachAs(ann);
+            Tls admin = client(authority, GOOD);
+            cluster.reachAs(admin);
             NodeId node = cluster.awaitLeader();
-            try (FtqClient client = FtqClient.connect(plain.withIdentity(ann))) {
+            try (FtqClient client = FtqClient.connect(plain.withIdentity(admin))) {
                 client.create(Label.of("jobs")).join();
             }
-            assertThat(push(plain.withIdentity(ann))).isInstanceOf(Outcome.Applied.class);
+            assertThat(push(plain.withIdentity(admin))).isInstanceOf(Outcome.Applied.class);
 
             assertRefused(plain, "speaks TLS only");
-            assertRefused(plain.withIdentity(client(authority, OVER)), "client ann expired on 2021-01-01");
+            assertRefused(plain.withIdentity(client(authority, OVER)), "client admin expired on 2021-01-01");
             assertRefused(plain.withIdentity(client(authority(), GOOD)), "not a trusted CA");
             for (String address : List.of(cluster.httpAddress(node), cluster.lineAddress(node))) {
                 assertThat(plainly(address)).contains("speaks TLS only");

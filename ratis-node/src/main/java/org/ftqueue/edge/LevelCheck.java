@@ -33,13 +33,14 @@ final class LevelCheck {
 
     /** Null if it may be ordered. Any thread; does not block. */
     Outcome refusal(Envelope envelope) {
+        Optional<Level> now = level.get();
+        if (now.isEmpty()) {
+            // Whatever its level: the founding decides whether the caller needs rights.
+            return NOT_FOUNDED;
+        }
         int begins = CommandLevels.of(envelope);
         if (begins <= Level.FIRST.number() || envelope.isAcknowledgement()) {
             return null;
-        }
-        Optional<Level> now = level.get();
-        if (now.isEmpty()) {
-            return NOT_FOUNDED;
         }
         if (begins <= now.get().number()) {
             return LaterOptions.refusal(envelope, now.get());

@@ -3,25 +3,25 @@ package org.ftqueue.node;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.QueueLimits;
+import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
 
-/** Gives a cluster its level, its id and its first limits, when this node is the first to lead it. Any thread. */
+/** Gives a cluster its level, id, first limits and access control, when this node is the first to lead it. Any thread. */
 final class ClusterFounder {
     private final OrderingEngine engine;
     private final NodeView view;
-    private final QueueLimits limits;
+    private final ClusterConfig config;
 
     /** Knows the versions of the other nodes; null until they were asked. */
     private volatile StartupMembershipCheck startupCheck;
 
-    ClusterFounder(OrderingEngine engine, NodeView view, QueueLimits limits) {
+    ClusterFounder(OrderingEngine engine, NodeView view, ClusterConfig config) {
         this.engine = engine;
         this.view = view;
-        this.limits = limits;
+        this.config = config;
     }
 
     /** Before the engine starts. */
@@ -44,7 +44,8 @@ final class ClusterFounder {
         if (level.isAbove(Level.FIRST)) {
             engine.submit(Envelope.raiseLevel(LevelCodec.encode(level)), ignored -> {});
         }
-        byte[] founding = new Founding(Randomness.system().uuid(), limits).encode();
+        boolean accessControl = config.isSecured() && level.isAtLeast(Level.NINTH);
+        byte[] founding = new Founding(Randomness.system().uuid(), config.limits(), accessControl).encode();
         engine.submit(Envelope.found(founding), ignored -> {});
     }
 }

@@ -277,7 +277,7 @@ public final class FtqNode implements AutoCloseable {
         this.binary = new BinaryServer(view, router, this::carryOut, keys);
         this.operator =
                 new ClusterOperator(view, engine.changes(), new LevelChange(view, engine, sockets), binary, sockets);
-        this.founder = new ClusterFounder(engine, view, config.limits());
+        this.founder = new ClusterFounder(engine, view, config);
         ChatConnections chats = new ChatConnections(router, replica, passwords, Randomness.system(), clock);
         this.queues = new QueueWatch(view, replica, patience, clock, timer, background, bugs);
         this.schedules = new ScheduleRunner(engine, replica::schedules, clock, events::warning);

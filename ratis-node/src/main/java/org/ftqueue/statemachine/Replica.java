@@ -73,6 +73,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     private static final int DIGESTS_REMEMBERED = 64;
     private static final String BEHIND =
             "this node was restarted, and does not know the current rights until it has caught up with a leader";
+    private static final String NOT_FOUNDED =
+            "this node is still starting, and does not know the rights until it has heard from a leader";
 
     private final Executor background;
     private final StateMachineHost host;
@@ -401,11 +403,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     private void noteLevel() {
+        accessControlled = host.access().isEnabled();
         boolean changed = level.isEmpty() || level.get() != host.level();
         if (changed && host.clusterId().isPresent()) {
             level = Optional.of(host.level());
         }
-        accessControlled = host.access().isEnabled();
         // The same set until it changes.
         if (revokedCertificates != host.access().revokedCertificates()) {
             revokedCertificates = host.access().revokedCertificates();
@@ -430,13 +432,24 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         return revokedCertificates;
     }
 
-    /** Null unless the caller's rights may have been revoked in entries that are not applied again yet. Members have all. */
+    /** Null unless the caller's rights depend on entries that are not applied yet, or not again. Members have all. */
     Outcome.Rejected refusalWhileBehind(Identity caller) {
-        boolean refused = restart != null
-                && caller.kind() != Identity.Kind.NODE
-                && restart.isBehind()
-                && (accessControlled || restart.wasAccessControlled());
-        return refused ? new Outcome.Rejected(Optional.empty(), Reason.NO_LEADER, BEHIND) : null;
+        if (restart == null || caller.kind() == Identity.Kind.NODE) {
+            return null;
+        }
+        if (level.isEmpty()) {
+            return new Outcome.Rejected(Optional.empty(), Reason.NO_LEADER, NOT_FOUNDED);
+        }
+        return restart.isBehind() && mayBeAccessControlled()
+                ? new Outcome.Rejected(Optional.empty(), Reason.NO_LEADER, BEHIND)
+                : null;
+    }
+
+    /** Returns whether callers need rights, or a node with TLS cannot rule that out yet. As {@link #level}. */
+    public boolean mayBeAccessControlled() {
+        // In this order, since the founding sets the level last.
+        return (restart != null && (level.isEmpty() || (restart.isBehind() && restart.wasAccessControlled())))
+                || accessControlled;
     }
 
     /**

@@ -359,6 +359,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         try {
             Founding founding = Founding.decode(bytes);
             clusterId = founding.clusterId();
+            if (founding.accessControl()) {
+                // The leader's earlier request for the level may have been turned away.
+                raiseTo(Level.NINTH);
+                access.beginWith(Founding.ADMIN);
+            }
             return queues.apply(at, stampNanos, QueueOps.encode(new SetLimits(founding.limits())));
         } catch (WireException e) {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());

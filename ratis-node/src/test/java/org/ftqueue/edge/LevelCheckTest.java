@@ -75,7 +75,7 @@ class LevelCheckTest {
     @Test
     void whileTheClusterBeginsItIsAskedAgain() {
         assertThat(refusal(MOVE, null).reason()).isEqualTo(Reason.NO_LEADER);
-        assertThat(refusal(POP, null)).isNull();
+        assertThat(refusal(POP, null).reason()).isEqualTo(Reason.NO_LEADER);
     }
 
     /** At the first level replicas answer to it, as those of the first release do, which may lead as well. */

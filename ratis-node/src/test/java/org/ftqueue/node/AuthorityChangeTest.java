@@ -100,15 +100,13 @@ class AuthorityChangeTest {
                 replace(certs.resolve(id + ".pem"), issued(Role.NODE, id.value()));
             }
             cluster.startAll();
-            String oldFile = issued(Role.CLIENT, "ann");
+            String oldFile = issued(Role.CLIENT, "admin");
             Path annFile = replace(directory.resolve("ann.pem"), oldFile);
             Path keyTrust = replace(directory.resolve("ca.crt"), certificates(own));
             Tls ann = Tls.ofClient(annFile);
             AccessKey key = AccessKey.of(new byte[AccessKey.RANDOM_BYTES]).forCluster("test");
             FtqClient admin = cluster.client(ann);
-            SecuredNodes.grant(admin, "ann", "admin");
-            SecuredNodes.change(admin, new AccessCommand.AddKey(key.id(), "ann", key.hash(), 0, 0));
-            SecuredNodes.change(admin, new AccessCommand.Enable());
+            SecuredNodes.change(admin, new AccessCommand.AddKey(key.id(), "admin", key.hash(), 0, 0));
             loads.add(new Load(admin, "with a certificate"));
             loads.add(new Load(cluster.client(Tls.ofClient(keyTrust, key)), "with a key"));
             ClientOptions stays = ClientOptions.of(cluster.addresses(ann)).withDeadline(SecuredNodes.DEADLINE);
@@ -135,7 +133,7 @@ class AuthorityChangeTest {
                         TestCompany.node(QUEUES, id.value()).pem());
                 loads.forEach(Load::awaitProgress);
             }
-            String newFile = TestCompany.client(QUEUES, "ann").pem();
+            String newFile = TestCompany.client(QUEUES, "admin").pem();
             replace(annFile, newFile + certificates(own));
             Tls old = Tls.ofClient(replace(directory.resolve("old.pem"), oldFile + certificates(ROOT)));
 

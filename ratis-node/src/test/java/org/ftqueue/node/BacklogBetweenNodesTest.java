@@ -30,7 +30,6 @@ import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.ClusterConfig;
@@ -168,7 +167,7 @@ class BacklogBetweenNodesTest {
                 cluster.certify(id);
             }
             cluster.startAll();
-            Tls ann = cluster.as(TestCompany.client(TestCompany.QUEUES, "ann"));
+            Tls ann = cluster.admin();
             FtqClient client = cluster.client(ann);
             client.create(LABEL).join();
             await().until(() -> {

@@ -74,12 +74,11 @@ class CertificateGuardTest {
             certificates.put(id, cluster.certify(id));
         }
         cluster.startAll();
+        SecuredNodes.grant(cluster.client(cluster.admin()), "ann", "admin");
         ann = cluster.as(client(QUEUES, "ann"));
         admin = cluster.client(ann);
         admin.create(Label.of("jobs")).join();
         admin.push(JOBS, List.of(Item.of("private"))).join();
-        SecuredNodes.grant(admin, "ann", "admin");
-        SecuredNodes.change(admin, new AccessCommand.Enable());
     }
 
     @AfterEach

@@ -55,7 +55,7 @@ class KeyTypesTest {
                 Tls knowsNoNode = cluster.as(TestCompany.client(QUEUES, "ann"));
                 assertThat(cluster.status(N1, knowsNoNode).id()).isEqualTo(N1);
             }
-            Tls ann = cluster.as(TestCompany.client(QUEUES, "ann"));
+            Tls ann = cluster.as(TestCompany.client(QUEUES, "admin"));
             cluster.client(ann).create(Label.of("jobs")).join();
             ClusterAdmin admin = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);
             for (NodeId leader : cluster.ids()) {

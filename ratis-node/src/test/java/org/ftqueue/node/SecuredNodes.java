@@ -34,6 +34,7 @@ import org.ftqueue.config.TlsConfig;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
+import org.ftqueue.wire.Founding;
 
 /** The cluster {@code test} in this JVM, over TLS. Each node finds its files in {@link #certificates}. Confined to one thread. */
 final class SecuredNodes implements AutoCloseable {
@@ -99,6 +100,11 @@ final class SecuredNodes implements AutoCloseable {
     /** Returns the identity of a client with this certificate, which trusts the company's CA for clusters. */
     Tls as(CertifiedKey holder) throws IOException {
         return Tls.ofClient(TestCompany.write(directory.resolve("client" + ++clientFiles), holder, TestCompany.QUEUES));
+    }
+
+    /** Returns the identity of the first admin, under the company's CA. */
+    Tls admin() throws IOException {
+        return as(TestCompany.client(TestCompany.QUEUES, Founding.ADMIN));
     }
 
     List<NodeId> ids() {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.tls.AccessKey;
@@ -40,8 +39,9 @@ class SqsListenerTest {
             cluster.certify(id);
         }
         cluster.startAll();
-        Tls admin = cluster.as(TestCompany.client(TestCompany.QUEUES, "admin"));
-        SecuredNodes.grant(cluster.client(admin), "admin", "admin");
+        Tls admin = cluster.admin();
+        // Returns when the cluster is founded.
+        cluster.client(admin).session().join();
         return admin;
     }
 
@@ -54,7 +54,6 @@ class SqsListenerTest {
             AccessKey key = AccessKey.of(new byte[AccessKey.RANDOM_BYTES]);
             SecuredNodes.grant(client, "ann", "push");
             SecuredNodes.change(client, new AccessCommand.AddKey(key.id(), "ann", key.hash(), 0, 0));
-            SecuredNodes.change(client, new AccessCommand.Enable());
             Tls anonymous = Tls.ofClient(cluster.certificates().resolve("n1/ca.crt"), key);
             String token = "X-Amz-Security-Token: " + key.text();
 

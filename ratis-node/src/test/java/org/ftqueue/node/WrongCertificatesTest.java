@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
-import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
@@ -74,10 +73,9 @@ class WrongCertificatesTest {
         TestCompany.write(cluster.certificates(), TestCompany.node(QUEUES, "n1"), QUEUES, PARTNER);
         cluster.startAll();
         Tls ann = cluster.as(client(QUEUES, "ann"));
-        FtqClient admin = cluster.client(ann);
+        FtqClient admin = cluster.client(cluster.admin());
         admin.create(Label.of("jobs")).join();
         SecuredNodes.grant(admin, "ann", "admin");
-        SecuredNodes.change(admin, new AccessCommand.Enable());
         CertifiedKey lost = client(QUEUES, "ann");
         SecuredNodes.revoke(admin, lost);
 

@@ -96,6 +96,11 @@ class GoldenEntriesTest {
                 new Founding(GoldenFramesTest.CLUSTER, GoldenQueueTest.SMALL),
                 Founding::encode,
                 Founding::decode);
+        Golden.assertGolden(
+                "founding-access-control",
+                new Founding(GoldenFramesTest.CLUSTER, GoldenQueueTest.SMALL, true),
+                Founding::encode,
+                Founding::decode);
     }
 
     private static Envelope command(long number, long through, QueueCommand command) {

@@ -17,6 +17,7 @@ import org.ftqueue.certificate.Validity;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.CertificateName.Role;
 import org.ftqueue.tls.Tls;
+import org.ftqueue.wire.Founding;
 
 /** An authority of a test cluster, with an identity for each node and one for all clients. */
 public final class Identities {
@@ -41,14 +42,14 @@ public final class Identities {
                 : CertificateAuthority.create(name, VALIDITY);
         try {
             Files.createDirectories(directory);
-            this.client = Tls.ofClient(issue(Role.CLIENT, "tester"));
+            this.client = Tls.ofClient(issue(Role.CLIENT, Founding.ADMIN, "tester"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        nodes.forEach(node -> issue(Role.NODE, node.value()));
+        nodes.forEach(node -> issue(Role.NODE, node.value(), node.value()));
     }
 
-    private Path issue(Role role, String name) {
+    private Path issue(Role role, String name, String file) {
         Profile profile = new Profile(
                 new CertificateName(cluster, role, name).subject(),
                 role == Role.NODE ? Purpose.NODE : Purpose.CLIENT,
@@ -56,11 +57,11 @@ public final class Identities {
         try {
             String pem = authority.issue(profile, VALIDITY).pem();
             if (!intermediate) {
-                return write(directory.resolve(name + ".pem"), pem);
+                return write(directory.resolve(file + ".pem"), pem);
             }
             // The key, the holder's certificate, the intermediate CA's, the root's.
             String[] blocks = pem.split("(?=-----BEGIN)");
-            Path own = Files.createDirectory(directory.resolve(name));
+            Path own = Files.createDirectory(directory.resolve(file));
             write(own.resolve("tls.key"), blocks[0]);
             write(own.resolve("tls.crt"), blocks[1] + blocks[2]);
             write(own.resolve("ca.crt"), blocks[2]);
@@ -80,7 +81,7 @@ public final class Identities {
         return directory;
     }
 
-    /** As whom the tests connect. */
+    /** As whom the tests connect: the first admin, in {@code tester.pem}. */
     public Tls client() {
         return client;
     }

@@ -153,7 +153,6 @@ class LoadBalancerIT {
             """;
 
     private static final String BEFORE_WITH_TLS = """
-            access grant ann admin
             access enable
             access grant ben read '*'
             access key ben
@@ -257,7 +256,9 @@ class LoadBalancerIT {
         // Nobody accepts, but the kernel does.
         try (ServerSocket mute = new ServerSocket(binaryPort, 4_000, silent)) {
             FtqCommand ftq = client(hosts("outside", mute.getInetAddress().getHostAddress() + " n%1$d.inside"))
-                    .with("FTQ_CERTIFICATE", directory.resolve("certs/ann.pem").toString());
+                    .with(
+                            "FTQ_CERTIFICATE",
+                            directory.resolve("certs/admin.pem").toString());
 
             String keyId = AccessKey.parse(run(ftq, BEFORE_WITH_TLS).strip()).id();
 
@@ -388,7 +389,7 @@ class LoadBalancerIT {
             String certs = directory.resolve("certs").toString();
             ftq.done("cert", "init", "--dir", certs, "--config", four.toString());
             ftq.done("cert", "node", "--dir", certs, "--config", four.toString());
-            ftq.done("cert", "client", "ann", "--dir", certs);
+            ftq.done("cert", "client", "admin", "--dir", certs);
         }
         List<String> inside = List.of(hosts("inside", "127.0.0.1%1$d n%1$d.inside"));
         for (int i = 1; i <= NODES; i++) {

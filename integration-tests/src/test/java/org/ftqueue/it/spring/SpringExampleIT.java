@@ -203,8 +203,6 @@ class SpringExampleIT {
         InProcessFtq admin = new InProcessFtq(UserEnvironment.at(directory)
                 .with("FTQ_CONNECT", NodeAddress.join(SCENARIO.cluster().addresses()))
                 .with("FTQ_CERTIFICATE", certificate().toString()));
-        admin.done("access", "grant", "tester", "admin");
-        admin.done("access", "enable");
         PageBlocks.of("reference/spring.md", "text").stream()
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith("$ ftq access "))

@@ -41,7 +41,7 @@ public record SecuredSqsNode(TestCluster cluster, InProcessFtq admin, Path admin
         InProcessFtq ftq = new InProcessFtq(user);
         ftq.done("cert", "init", "--dir", certs.toString(), "--config", names);
         ftq.done("cert", "node", "--dir", certs.toString(), "--config", names);
-        ftq.done("cert", "client", "ann", "--dir", certs.toString());
+        ftq.done("cert", "client", "admin", "--dir", certs.toString());
         String pem = Files.readString(certs.resolve("authority.pem"));
         Path authority = Files.writeString(
                 directory.resolve("authority.crt"), pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")));
@@ -49,12 +49,10 @@ public record SecuredSqsNode(TestCluster cluster, InProcessFtq admin, Path admin
                 Distribution.ofSystemProperty(),
                 new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(ClusterSpec.Own.SQS_PORT), 0, 0, embedded),
                 Optional.of(new TlsConfig(certs, TlsConfig.Mode.REQUIRED)));
-        cluster.reachAs(Tls.ofClient(certs.resolve("ann.pem")));
+        cluster.reachAs(Tls.ofClient(certs.resolve("admin.pem")));
         cluster.awaitLeader();
         InProcessFtq admin = new InProcessFtq(user.with("FTQ_CONNECT", NodeAddress.join(cluster.addresses()))
-                .with("FTQ_CERTIFICATE", certs.resolve("ann.pem").toString()));
-        admin.done("access", "grant", "ann", "admin");
-        admin.done("access", "enable");
-        return new SecuredSqsNode(cluster, admin, certs.resolve("ann.pem"), authority);
+                .with("FTQ_CERTIFICATE", certs.resolve("admin.pem").toString()));
+        return new SecuredSqsNode(cluster, admin, certs.resolve("admin.pem"), authority);
     }
 }

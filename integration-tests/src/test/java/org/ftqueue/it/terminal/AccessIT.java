@@ -51,8 +51,9 @@ class AccessIT {
             ftq.done("queue", "create", "invoices");
             ftq.done("queue", "create", "salaries");
             ftq.done("access", "grant", "billing", "push,take", "inv*");
-            ftq.done("access", "grant", "admin", "admin");
+            refused("'billing' needs the right", "queue", "purge", "salaries", "--yes", "--certificate", billing);
 
+            ftq.done("access", "disable");
             theHintAgainstALockOutCanBePasted(cluster + "/certs/authority.pem");
 
             int pushed = pushWhileEnabling(Path.of(cluster), billing);

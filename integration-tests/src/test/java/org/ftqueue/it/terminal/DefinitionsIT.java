@@ -54,8 +54,6 @@ class DefinitionsIT {
         cluster = TestCluster.start(
                 Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(1).with(ClusterSpec.Own.CERTIFICATE));
         ftq = new InProcessFtq(user().with("FTQ_CERTIFICATE", certificate().toString()));
-        done("access grant tester admin");
-        done("access enable");
     }
 
     @AfterAll
@@ -232,10 +230,10 @@ class DefinitionsIT {
         prune(yaml.replace("true", "true, groupMaxLeased: 1"));
         assertThat(done("queue show own.a -o json")).contains("\"paused\":true");
         assertThat(done("group list own.a")).contains("acme");
-        assertThat(done("definitions export")).contains("spring:").doesNotContain("django", "tester");
+        assertThat(done("definitions export")).contains("spring:").doesNotContain("django", "admin");
         assertThat(done("diff", "scope: '*'\ngrants: {}"))
                 .contains("- grant wide")
-                .doesNotContain("tester", "- schedule spring");
+                .doesNotContain("admin", "- schedule spring");
 
         String schedule = yaml + "schedules: {NAME: {every: 366d, queue: own.a, item: y}}";
         refused(schedule.replace("NAME", "others"), "outside the scope");

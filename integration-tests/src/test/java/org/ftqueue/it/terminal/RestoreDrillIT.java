@@ -115,7 +115,7 @@ class RestoreDrillIT {
         }
         Files.writeString(Files.createDirectories(root.resolve("etc/ftqueue")).resolve("cluster.yaml"), config);
         String file = " --config /etc/ftqueue/cluster.yaml";
-        for (String command : List.of("init" + file, "node" + file, "client ann", "client worker")) {
+        for (String command : List.of("init" + file, "node" + file, "client admin", "client ann", "client worker")) {
             new InProcessFtq(UserEnvironment.at(root))
                     .done(local("cert " + command + " --dir /etc/ftqueue/certs").split(" ", -1));
         }
@@ -123,11 +123,10 @@ class RestoreDrillIT {
                 echo FTQ_START_OPTIONS=--bootstrap > /etc/ftqueue/node.env
                 for node in n1 n2 n3; do systemctl start ftq@$node; done
                 """);
-        ftq("access grant ann admin");
+        ftq("access grant ann admin --certificate /etc/ftqueue/certs/admin.pem");
         Awaitility.await("all nodes").atMost(TIMEOUT).untilAsserted(() -> ftq("cluster verify"));
         type(": > /etc/ftqueue/node.env");
         ftq("access grant worker take imports");
-        ftq("access enable");
     }
 
     private void fill() {

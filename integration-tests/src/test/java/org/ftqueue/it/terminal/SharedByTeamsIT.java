@@ -101,7 +101,6 @@ class SharedByTeamsIT {
         authority = Files.writeString(home.resolve("ca.crt"), pem.substring(pem.lastIndexOf("-----BEGIN")));
         client = FtqClient.connect(ClientOptions.of(cluster.addresses()));
         admin = new InProcessFtq(user().with("FTQ_CERTIFICATE", certificate.toString()));
-        admin.done("-e", "access grant tester admin; access enable");
         THEIRS.forEach(label -> client.create(Label.of(label)).join());
     }
 

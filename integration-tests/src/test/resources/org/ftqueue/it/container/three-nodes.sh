@@ -22,8 +22,8 @@ nodes:
   - {id: n3, raft: 7103, binary: 7203, http: 7303}
 tls: {certificate: certs}
 END
-  ftq -e "cert init --config cluster.yaml; cert node --config cluster.yaml; cert client ann"
-  export FTQ_CERTIFICATE=certs/ann.pem FTQ_CONNECT=127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203
+  ftq -e "cert init --config cluster.yaml; cert node --config cluster.yaml; cert client admin"
+  export FTQ_CERTIFICATE=certs/admin.pem FTQ_CONNECT=127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203
   for i in 1 2 3; do
     ftq node start --config cluster.yaml --id n$i --bootstrap &
     pids[i]=$!

@@ -172,6 +172,13 @@ public final class AccessStateMachine {
         return lockouts.excusedBeforeNanos(name);
     }
 
+    /** Turns access control on in a new cluster, with this client as its admin. */
+    public void beginWith(String admin) {
+        rights.computeIfAbsent(admin, name -> new TreeMap<>()).put(AccessGrant.EVERY_QUEUE, Rights.of(Right.ADMIN));
+        enabled = true;
+        derive();
+    }
+
     // ---- commands
 
     public Outcome apply(Position at, long elapsedNanos, Optional<Identity> caller, byte[] bytes) {
