@@ -80,6 +80,11 @@ public interface LocalView {
         return queue -> true;
     }
 
+    /** Returns the queues whose figures the caller may see, by the rules that are applied here. */
+    default Sight sight() {
+        return Sight.ALL;
+    }
+
     /** Returns the leases in those of these queues that exist, whatever the caller's rights. Takes a moment for each lease. */
     default Map<QueueRef, QueueLeases> leasesOf(Set<QueueRef> queues) {
         return Map.of();

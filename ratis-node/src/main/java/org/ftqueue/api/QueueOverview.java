@@ -70,6 +70,22 @@ public record QueueOverview(
             int waiting,
             RecentOutcomes recent) {}
 
+    /** Returns how many queues the overview covers. */
+    public long queueCount() {
+        return (long) queues.size() + others.count();
+    }
+
+    /** Returns their ready, leased and delayed items. */
+    public long itemCount() {
+        return others.ready()
+                + others.leased()
+                + others.delayed()
+                + queues.stream()
+                        .map(Ranked::details)
+                        .mapToLong(queue -> queue.summary().size() + queue.leased() + queue.delayed())
+                        .sum();
+    }
+
     public QueueOverview {
         queues = List.copyOf(queues);
     }

@@ -14,6 +14,7 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
+import org.ftqueue.api.Sight;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
@@ -35,6 +36,11 @@ public interface NodeDirectory {
     NodeFrame.Leader leader();
 
     NodeStatus status();
+
+    /** Returns the status with only those queues and items counted that are in a sight. May take a moment for each queue. */
+    default NodeStatus status(Sight sight) {
+        return status();
+    }
 
     /** Returns how full heap and disk are. */
     default NodeSpace space() {

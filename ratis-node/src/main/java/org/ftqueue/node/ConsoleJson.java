@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueueOverview.Ranked;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSpace;
+import org.ftqueue.api.Sight;
 import org.ftqueue.edge.http.JsonText;
 import org.ftqueue.edge.http.QueueJson;
 import org.ftqueue.observe.Health;
@@ -27,7 +29,7 @@ import org.ftqueue.text.ShellWord;
 
 /**
  * What the console shows of a node, in the JSON of {@code docs/reference/metrics.md}. Names are those of {@code ftq -o json}. No items:
- * everybody may read this.
+ * a monitor may read this, and everybody while access control is off.
  */
 final class ConsoleJson {
     /** Ages below change with every look, and would make rows jump. */
@@ -54,25 +56,41 @@ final class ConsoleJson {
     private final JsonGenerator json;
     private final NodeStatus node;
     private final long patienceMillis;
+    private final Sight sight;
 
-    private ConsoleJson(JsonGenerator json, NodeStatus node, long patienceMillis) {
+    private ConsoleJson(JsonGenerator json, NodeStatus node, long patienceMillis, Sight sight) {
         this.json = json;
         this.node = node;
         this.patienceMillis = patienceMillis;
+        this.sight = sight;
     }
 
-    /** @param patience as for {@link Health#of} */
-    static String of(NodeState state, Duration patience, QueueOverview queues) {
+    /**
+     * Returns the JSON for one caller.
+     *
+     * @param patience as for {@link Health#of}
+     * @param queues   those in the caller's sight
+     * @param space    that these queues take
+     */
+    static String of(NodeState state, Duration patience, QueueOverview queues, NodeSpace space, Sight sight) {
         return JsonText.object(json -> {
-            ConsoleJson console = new ConsoleJson(json, state.status(), patience.toMillis());
+            ConsoleJson console = new ConsoleJson(json, state.status(), patience.toMillis(), sight);
+            console.caller();
             console.node(Health.of(state, patience));
-            console.space(state.space());
+            console.space(space);
             console.queues(queues);
         });
     }
 
     private static long held(QueueDetails queue) {
         return queue.summary().size() + queue.leased() + queue.delayed();
+    }
+
+    private void caller() throws IOException {
+        json.writeObjectFieldStart("caller");
+        JsonText.optional(json, "name", Optional.of(sight.caller().name()).filter(name -> !name.isEmpty()));
+        json.writeStringField("sees", sight.scope().name().toLowerCase(Locale.ROOT));
+        json.writeEndObject();
     }
 
     private void node(Health health) throws IOException {
@@ -92,8 +110,11 @@ final class ConsoleJson {
             problem(check);
         }
         problem(health.room());
-        for (Health.Check check : health.backlog()) {
-            problem(check);
+        // These name any queue. The diagnosis of a caller's own queue tells it of a missing chunk.
+        if (sight.isAll()) {
+            for (Health.Check check : health.backlog()) {
+                problem(check);
+            }
         }
         json.writeEndArray();
         json.writeArrayFieldStart("nodes");
@@ -144,8 +165,8 @@ final class ConsoleJson {
     }
 
     private void queues(QueueOverview all) throws IOException {
-        json.writeNumberField("queueCount", node.queues());
-        json.writeNumberField("items", node.items());
+        json.writeNumberField("queueCount", sight.isAll() ? node.queues() : all.queueCount());
+        json.writeNumberField("items", sight.isAll() ? node.items() : all.itemCount());
         QueueJson.traffic(json, all.traffic());
         QueueJson.outcomes(json, all.jobs().outcomes());
         json.writeNumberField("failingSchedules", all.jobs().failingSchedules());

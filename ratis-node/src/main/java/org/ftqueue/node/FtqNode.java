@@ -38,6 +38,7 @@ import org.ftqueue.edge.chat.PasswordThread;
 import org.ftqueue.edge.grpc.GrpcServer;
 import org.ftqueue.edge.http.ConsoleAccess;
 import org.ftqueue.edge.http.ConsoleToken;
+import org.ftqueue.edge.http.Figures;
 import org.ftqueue.edge.http.HttpServer;
 import org.ftqueue.edge.line.LineServer;
 import org.ftqueue.edge.sqs.NodeCallers;
@@ -283,9 +284,7 @@ public final class FtqNode implements AutoCloseable {
         this.schedules = new ScheduleRunner(engine, replica::schedules, clock, events::warning);
         HttpServer http = new HttpServer(
                 () -> Health.of(view.state(), patience).waitingFor(founder.waitsFor()),
-                metrics::text,
-                () -> queues.console(view.state()),
-                queues::history,
+                new Figures(queues::hasCaughtUp, metrics::text, queues::console, queues::history),
                 new ConsoleAccess(view, router, keys, consoleToken));
         this.listeners = new Listeners(sockets, self.bind(), metrics);
         listeners.add(http, self.httpPort(), Stage.FIRST);

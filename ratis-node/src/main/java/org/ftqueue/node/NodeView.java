@@ -24,6 +24,7 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
+import org.ftqueue.api.Sight;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
@@ -43,6 +44,7 @@ import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.RaftStatus;
 import org.ftqueue.ordering.raft.Successors;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.statemachine.queue.view.SeenQueues;
 import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WorkerList;
@@ -61,6 +63,7 @@ final class NodeView implements NodeDirectory {
     private final StateCopies copies;
     private final Sockets sockets;
     private final WorkerRoster workers;
+    private final PerSight<SeenQueues> seen;
     private final long startedNanos;
     private volatile boolean portsOpen;
     private volatile boolean drained;
@@ -85,6 +88,7 @@ final class NodeView implements NodeDirectory {
         this.clock = clock;
         this.sockets = sockets;
         this.workers = new WorkerRoster(clock::monotonicNanos);
+        this.seen = new PerSight<>(clock, 0, replica::seenQueues);
         this.startedNanos = clock.monotonicNanos();
     }
 
@@ -188,8 +192,19 @@ final class NodeView implements NodeDirectory {
 
     @Override
     public NodeStatus status() {
+        return status(Sight.ALL);
+    }
+
+    /** Returns the queues in a sight. Any thread. */
+    SeenQueues seenQueues(Sight sight) {
+        return seen.get(sight);
+    }
+
+    @Override
+    public NodeStatus status(Sight sight) {
         RaftStatus raft = portsOpen ? engine.status() : RaftStatus.STARTING;
         Replica.Figures figures = replica.figures();
+        Optional<SeenQueues> part = sight.isAll() ? Optional.empty() : Optional.of(seenQueues(sight));
         List<NodeStatus.Peer> peers = membership().members().stream()
                 .map(member -> new NodeStatus.Peer(
                         member.id(),
@@ -211,8 +226,8 @@ final class NodeView implements NodeDirectory {
                 raft.committedIndex(),
                 raft.snapshotIndex(),
                 figures.sessions(),
-                figures.queues(),
-                figures.items(),
+                part.map(queues -> queues.ids().size()).orElse(figures.queues()),
+                part.map(SeenQueues::items).orElse(figures.items()),
                 engine.pending(),
                 TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - startedNanos),
                 peers,

@@ -3,12 +3,14 @@ package org.ftqueue.node;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.ftqueue.api.QueueDetails;
@@ -16,6 +18,7 @@ import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.edge.http.JsonText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the figures of the last hour for the charts of the console, in rings of a fixed size. They are this node's own, and are lost
@@ -36,6 +39,7 @@ final class QueueHistory {
     private static final List<String> RATES =
             List.of("pushesPerSecond", "popsPerSecond", "acknowledgedPerSecond", "failedPerSecond");
     private static final int COLUMNS = COUNTS.size() + RATES.size();
+    private static final int DEAD = COUNTS.indexOf("dead");
     private static final int UNKNOWN = -1;
 
     /** Rates are stored in tenths. */
@@ -45,6 +49,9 @@ final class QueueHistory {
     private static final int BYTES_BESIDE_SERIES = 216;
 
     private final long[] sampleNanos = new long[SAMPLES];
+
+    /** Whether the rings of a sample still have all queues that existed at its time. */
+    private final BitSet complete = new BitSet(SAMPLES);
 
     /** By queue id; first the queue that was in no overview for longest. Each ring has {@link #COLUMNS} values for a sample. */
     private final Map<Integer, int[]> series = new LinkedHashMap<>();
@@ -59,6 +66,7 @@ final class QueueHistory {
     synchronized void add(long nowNanos, QueueOverview overview) {
         int slot = nextSlot(nowNanos);
         interrupted = false;
+        complete.set(slot, overview.others().count() == 0);
         long ready = overview.others().ready();
         long leased = overview.others().leased();
         long delayed = overview.others().delayed();
@@ -79,6 +87,7 @@ final class QueueHistory {
         outcomesBefore = outcomes;
         for (Iterator<int[]> oldest = series.values().iterator(); series.size() > MOST_SERIES; oldest.remove()) {
             oldest.next();
+            complete.clear();
         }
     }
 
@@ -94,6 +103,7 @@ final class QueueHistory {
     private int nextSlot(long nowNanos) {
         int slot = (int) (samples++ % SAMPLES);
         sampleNanos[slot] = nowNanos;
+        complete.clear(slot);
         series.values().forEach(ring -> Arrays.fill(ring, slot * COLUMNS, (slot + 1) * COLUMNS, UNKNOWN));
         return slot;
     }
@@ -101,8 +111,7 @@ final class QueueHistory {
     private void put(int id, int slot, QueueTraffic traffic, long... counts) {
         int[] ring = series.remove(id);
         if (ring == null) {
-            ring = new int[SAMPLES * COLUMNS];
-            Arrays.fill(ring, UNKNOWN);
+            ring = emptyRing();
         }
         series.put(id, ring);
         int at = slot * COLUMNS;
@@ -111,6 +120,12 @@ final class QueueHistory {
         }
         ring[at] = tenths(traffic.pushesPerSecond());
         ring[at + 1] = tenths(traffic.popsPerSecond());
+    }
+
+    private static int[] emptyRing() {
+        int[] ring = new int[SAMPLES * COLUMNS];
+        Arrays.fill(ring, UNKNOWN);
+        return ring;
     }
 
     private void putOutcomes(int id, int slot, QueueOutcomes now) {
@@ -137,7 +152,45 @@ final class QueueHistory {
 
     /** Returns the last hour of one queue as JSON: arrays of one length, oldest sample first, with null for an unknown value. */
     synchronized String json(long nowNanos, int queueId) {
-        int[] ring = series.get(queueId);
+        return json(nowNanos, series.get(queueId));
+    }
+
+    /** The same for a caller who sees only the queues with these ids. To that caller, no other queue has a past. */
+    synchronized String json(long nowNanos, int queueId, Set<Integer> seen) {
+        if (queueId == ALL_QUEUES) {
+            return json(nowNanos, seen.isEmpty() ? null : sums(seen));
+        }
+        return json(nowNanos, seen.contains(queueId) ? series.get(queueId) : null);
+    }
+
+    /** A sum is unknown where one of the queues may have been left out of the sample. */
+    private int[] sums(Set<Integer> seen) {
+        List<int[]> rings = series.entrySet().stream()
+                .filter(queue -> seen.contains(queue.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        int[] sums = emptyRing();
+        for (int slot = 0; slot < SAMPLES; slot++) {
+            int first = slot * COLUMNS;
+            if (complete.get(slot)
+                    || (rings.size() == seen.size() && rings.stream().allMatch(ring -> ring[first] != UNKNOWN))) {
+                for (int at = first; at < first + COLUMNS; at++) {
+                    sums[at] = at - first == DEAD ? UNKNOWN : sum(rings, at);
+                }
+            }
+        }
+        return sums;
+    }
+
+    private static int sum(List<int[]> rings, int at) {
+        return (int) rings.stream()
+                .mapToLong(ring -> ring[at])
+                .filter(value -> value != UNKNOWN)
+                .reduce((one, other) -> Math.min(one + other, Integer.MAX_VALUE))
+                .orElse(UNKNOWN);
+    }
+
+    private String json(long nowNanos, int @Nullable [] ring) {
         long first = ring == null ? samples : Math.max(0, samples - SAMPLES);
         while (first < samples && nowNanos - sampleNanos[(int) (first % SAMPLES)] > HOUR_NANOS) {
             first++;

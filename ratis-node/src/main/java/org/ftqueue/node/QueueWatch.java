@@ -4,13 +4,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.QueueOverview;
+import org.ftqueue.api.Sight;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeState;
 import org.ftqueue.ordering.BugGuard;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.statemachine.queue.view.SpaceRanking;
 
 /**
  * Looks at the queues for those who watch this node, seldom enough for any number of queues and of watchers. Any thread may ask;
@@ -23,9 +26,6 @@ final class QueueWatch {
     private static final long MARK_MILLIS = TimeUnit.SECONDS.toMillis(10);
     private static final long UNREADY_MILLIS = TimeUnit.SECONDS.toMillis(1);
     private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** Looking takes at most this part of the time, were it asked for without end. */
-    private static final int SHARE = 20;
 
     private final NodeView view;
     private final Replica replica;
@@ -46,8 +46,8 @@ final class QueueWatch {
     /** When the history may get its next sample. Confined to {@link #background}. */
     private long sampleNanos;
 
-    private QueueOverview latest;
-    private long renewNanos;
+    private final PerSight<QueueOverview> overviews;
+    private final PerSight<NodeSpace> spaces;
 
     /**
      * @param patience   as for {@link Health#of}
@@ -69,6 +69,12 @@ final class QueueWatch {
         this.timer = timer;
         this.background = background;
         this.sampleNanos = clock.monotonicNanos();
+        this.overviews = new PerSight<>(
+                clock,
+                SHORTEST_NANOS,
+                sight ->
+                        sight.isAll() ? replica.queueOverview(MOST_QUEUES) : replica.queueOverview(MOST_QUEUES, sight));
+        this.spaces = new PerSight<>(clock, SHORTEST_NANOS, this::spaceOf);
         replica.jobMeter().enable();
     }
 
@@ -112,10 +118,10 @@ final class QueueWatch {
     }
 
     /** An overview from before would have the totals of the replayed log. */
-    private synchronized void countAnew() {
+    private void countAnew() {
         replica.countAnew();
         replica.markOutcomes();
-        latest = null;
+        overviews.clear();
         counting = true;
     }
 
@@ -124,25 +130,37 @@ final class QueueWatch {
         long now = clock.monotonicNanos();
         if (now - sampleNanos >= 0) {
             history.add(now, replica.queueOverview(MOST_QUEUES));
-            sampleNanos = now + SHARE * (clock.monotonicNanos() - now);
+            sampleNanos = now + PerSight.SHARE * (clock.monotonicNanos() - now);
         }
     }
 
-    /** All queues, as they were at most a second ago; with hundreds of thousands of them, a little longer. */
-    synchronized QueueOverview overview() {
-        long now = clock.monotonicNanos();
-        if (latest == null || now - renewNanos >= 0) {
-            latest = replica.queueOverview(MOST_QUEUES);
-            long took = clock.monotonicNanos() - now;
-            renewNanos = now + Math.max(SHORTEST_NANOS, SHARE * took);
+    /** Returns whether this node has caught up with a leader at some time since its start. */
+    boolean hasCaughtUp() {
+        if (counting) {
+            return true;
         }
-        return latest;
+        NodeState now = view.state();
+        return Health.passed(Health.of(now, patience).ready())
+                && now.status().appliedIndex() >= now.raft().knownCommittedIndex();
     }
 
-    /** The same once its counts do not fall any more, as programs expect that compare them. */
-    Optional<QueueOverview> counted() {
+    /** The queues in a sight, as they were at most a second ago; with hundreds of thousands of them, a little longer. */
+    private QueueOverview overview(Sight sight) {
+        return overviews.get(sight.isAll() ? Sight.ALL : sight);
+    }
+
+    private NodeSpace spaceOf(Sight sight) {
+        return SpaceRanking.partOf(
+                view.space(),
+                replica.owners()
+                        .get()
+                        .filter(owner -> owner.queue().filter(sight::shows).isPresent()));
+    }
+
+    /** The same as {@link #overview} once its counts do not fall any more, as programs expect that compare them. */
+    Optional<QueueOverview> counted(Sight sight) {
         try {
-            return counting ? Optional.of(overview()) : Optional.empty();
+            return counting ? Optional.of(overview(sight)) : Optional.empty();
         } catch (RuntimeException bug) {
             bugs.caught("the meter of queues", bug);
             return Optional.empty();
@@ -150,13 +168,17 @@ final class QueueWatch {
     }
 
     /** What {@code /console.json} says. */
-    String console(NodeState node) {
-        return ConsoleJson.of(node, patience, overview());
+    String console(Sight sight) {
+        NodeState node = view.state();
+        return ConsoleJson.of(node, patience, overview(sight), sight.isAll() ? node.space() : spaces.get(sight), sight);
     }
 
     /** Returns what {@code /history.json} says of a queue, or of {@link QueueHistory#ALL_QUEUES}. */
-    String history(int queueId) {
-        return history.json(clock.monotonicNanos(), queueId);
+    String history(Sight sight, int queueId) {
+        return sight.isAll()
+                ? history.json(clock.monotonicNanos(), queueId)
+                : history.json(
+                        clock.monotonicNanos(), queueId, view.seenQueues(sight).ids());
     }
 
     /** Returns the heap that the history takes, in bytes. */

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The metrics of certificates and access keys. None names a client, since anyone can read metrics. */
+/** The metrics of certificates and access keys. None names a client, since metrics are not only for admins. */
 public final class CredentialMetrics {
     private CredentialMetrics() {}
 

@@ -20,6 +20,8 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
     /** A follower that applies one entry after the other is a few behind; this many means that it catches up. */
     public static final long FEW_ENTRIES = 1_000;
 
+    private static final String QUEUES = "queues";
+
     public Health {
         live = List.copyOf(live);
         ready = List.copyOf(ready);
@@ -86,7 +88,14 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
 
     private static Check queues(BacklogFigures backlog) {
         return Check.of(
-                "queues", backlog.stalledQueues() == 0, some(backlog.someStalled(), "; ", backlog.stalledQueues()));
+                QUEUES, backlog.stalledQueues() == 0, some(backlog.someStalled(), "; ", backlog.stalledQueues()));
+    }
+
+    /** Returns the line of a failed check for a caller who may see no queue. */
+    public static String withoutQueues(Check failed) {
+        return failed.name().equals(QUEUES)
+                ? "a queue waits for a chunk that no node has; 'ftq doctor' names it"
+                : failed.failure().orElseThrow();
     }
 
     private static String some(List<String> named, String separator, int all) {

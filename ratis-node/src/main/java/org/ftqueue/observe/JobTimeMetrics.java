@@ -14,7 +14,7 @@ import org.ftqueue.api.JobHistograms;
 import org.ftqueue.api.JobHistograms.Buckets;
 import org.ftqueue.api.Label;
 
-/** The histograms of wait and run time. They name no task, because metrics are public. */
+/** The histograms of wait and run time. They name no task, because metrics need no right to read jobs. */
 record JobTimeMetrics(Supplier<List<JobHistograms>> source) implements MultiCollector {
     private static final double MILLIS_PER_SECOND = 1000;
 

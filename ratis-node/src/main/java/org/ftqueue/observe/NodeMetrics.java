@@ -4,14 +4,18 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ftqueue.api.JobHistograms;
 import org.ftqueue.api.QueueOverview;
+import org.ftqueue.api.Sight;
 
 /**
  * The metrics of a node. What happens is counted as it happens; what is a state is looked up when somebody asks.
@@ -25,6 +29,8 @@ public final class NodeMetrics implements AutoCloseable {
 
     private Supplier<NodeState> look;
     private StateMetrics standing;
+    private volatile Function<Sight, Optional<QueueOverview>> queues = sight -> Optional.empty();
+    private volatile Supplier<List<JobHistograms>> jobTimes = List::of;
 
     /** @param data a directory on the disk that the node writes to */
     public NodeMetrics(Path data) {
@@ -49,13 +55,15 @@ public final class NodeMetrics implements AutoCloseable {
         standing = new StateMetrics(registry, newLook.get(), patience);
     }
 
-    /** Adds the queues; {@code queues} is called by any thread, and is empty as long as nothing is to be shown. */
-    public void showQueues(Supplier<Optional<QueueOverview>> queues) {
-        registry.getPrometheusRegistry().register(new QueueMetrics(queues));
+    /** Adds the queues; {@code inSight} is called by any thread, and is empty as long as nothing is to be shown. */
+    public void showQueues(Function<Sight, Optional<QueueOverview>> inSight) {
+        queues = inSight;
+        registry.getPrometheusRegistry().register(new QueueMetrics(() -> inSight.apply(Sight.ALL)));
     }
 
     /** Adds the wait and run times of jobs, and the heap that measuring them takes; the suppliers are called by any thread. */
     public void showJobTimes(Supplier<List<JobHistograms>> histograms, Supplier<Number> bytes) {
+        jobTimes = histograms;
         registry.getPrometheusRegistry().register(new JobTimeMetrics(histograms));
         Gauge.builder("ftqueue_job_times_bytes", bytes)
                 .description("Heap used by the wait and run times of queues, tasks and workers")
@@ -119,6 +127,26 @@ public final class NodeMetrics implements AutoCloseable {
     public synchronized String text() {
         standing.update(look.get());
         return registry.scrape();
+    }
+
+    /** As {@link #text()}, with only the node's own figures and those of the queues in a sight. */
+    public String text(Sight sight) {
+        if (sight.isAll()) {
+            return text();
+        }
+        List<JobHistograms> times = jobTimes.get().stream()
+                .filter(series -> series.queue().filter(sight::shows).isPresent())
+                .toList();
+        MetricSnapshots ofQueues = new QueueMetrics(
+                        () -> sight.scope() == Sight.Scope.OWN ? queues.apply(sight) : Optional.empty())
+                .collect();
+        return PartialMetrics.text(
+                snapshots(), Stream.concat(ofQueues.stream(), new JobTimeMetrics(() -> times).collect().stream()));
+    }
+
+    private synchronized MetricSnapshots snapshots() {
+        standing.update(look.get());
+        return registry.getPrometheusRegistry().scrape();
     }
 
     @Override

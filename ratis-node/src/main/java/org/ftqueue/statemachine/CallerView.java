@@ -16,6 +16,7 @@ import org.ftqueue.api.QueueLeases;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
+import org.ftqueue.api.Sight;
 
 /** What one caller may see of a replica. */
 record CallerView(Replica replica, Identity caller) implements LocalView {
@@ -62,6 +63,11 @@ record CallerView(Replica replica, Identity caller) implements LocalView {
     public Predicate<Label> readableQueues() {
         requireCaughtUp();
         return replica.readableQueues(caller);
+    }
+
+    @Override
+    public Sight sight() {
+        return replica.refusalWhileBehind(caller) == null ? replica.sight(caller) : Sight.NODE;
     }
 
     @Override

@@ -37,6 +37,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.Sight;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.BugGuard;
@@ -57,6 +58,7 @@ import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 import org.ftqueue.statemachine.queue.view.QueueListing;
+import org.ftqueue.statemachine.queue.view.SeenQueues;
 
 /**
  * This node's copy of the replicated state, shared between the thread that applies entries and those that look at it.
@@ -653,8 +655,35 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         if (keyRefusal(caller) instanceof Outcome.Rejected refusal) {
             throw new RejectedException(refusal.reason(), refusal.hint());
         }
+        return new Readable(host.access().permissions(Optional.of(caller)));
+    }
+
+    /** Equal to another while the caller's grants stay the same. */
+    private record Readable(Permissions rights) implements Predicate<Label> {
+        @Override
+        public boolean test(Label queue) {
+            return rights.has(Right.READ, queue);
+        }
+    }
+
+    @Override
+    public Sight sight() {
+        return sight(Identity.UNKNOWN);
+    }
+
+    synchronized Sight sight(Identity caller) {
+        if (!host.access().isEnabled() || !LevelRule.FIGURES_NEED_RIGHTS.appliesAt(host.level())) {
+            return Sight.ALL;
+        }
+        if (keyRefusal(caller) != null) {
+            return Sight.NODE;
+        }
         Permissions rights = host.access().permissions(Optional.of(caller));
-        return queue -> rights.has(Right.READ, queue);
+        if (rights.seesAllFigures()) {
+            return Sight.all(caller.withoutKey());
+        }
+        return new Sight(
+                Sight.Scope.OWN, caller.withoutKey(), rights.isEmpty() ? Sight.NODE.queues() : new Readable(rights));
     }
 
     @Override
@@ -777,6 +806,24 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             overview = queues.overview(most);
         }
         return overview.get();
+    }
+
+    /** As {@link #queueOverview(int)}, of the queues in a sight that does not show all. Its totals are the sums of those queues. */
+    public QueueOverview queueOverview(int most, Sight sight) {
+        Supplier<QueueOverview> overview;
+        synchronized (this) {
+            overview = queues.overview(most, sight, host.access().permissions(Optional.of(sight.caller())));
+        }
+        return overview.get();
+    }
+
+    /** Returns the queues in a sight. Takes a moment for each queue, without the lock. */
+    public SeenQueues seenQueues(Sight sight) {
+        QueueListing listing;
+        synchronized (this) {
+            listing = queues.listing();
+        }
+        return SeenQueues.of(listing, sight);
     }
 
     /** Returns what the metrics show of memory and sessions. Takes a moment for each identity that has a session. */

@@ -25,6 +25,7 @@ import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.RecentOutcomes;
+import org.ftqueue.api.Sight;
 import org.ftqueue.observe.NodeState;
 import org.ftqueue.observe.RaftFigures;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,9 @@ class ConsoleJsonTest {
                         100,
                         90,
                         TRAFFIC,
-                        new JobFigures(QueueOutcomes.NONE, 0, 0, 0, 0)));
+                        new JobFigures(QueueOutcomes.NONE, 0, 0, 0, 0)),
+                node().space(),
+                Sight.ALL);
     }
 
     @Test

@@ -78,8 +78,10 @@ class LostChunkTest {
             assertThat(popped).isLessThan(ITEMS);
             assertThat(get("/readyz?verbose"))
                     .containsPattern("\\[!]chunks: damaged or missing here.*: 1-[0-9a-f]{8}")
-                    .contains("[!]queues: queue '7' is stalled")
+                    .contains("[!]queues: a queue waits for a chunk")
+                    .doesNotContain("'7'")
                     .endsWith("readyz check passed\n");
+            assertThat(get("/console.json")).contains("queue '7' is stalled");
             assertThat(metric("ftqueue_chunks_missing")).isPositive();
             assertThat(metric("ftqueue_stalled_queues")).isOne();
 

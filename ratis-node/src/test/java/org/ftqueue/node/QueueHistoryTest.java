@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.ftqueue.api.JobFigures;
@@ -88,6 +89,18 @@ class QueueHistoryTest {
 
         assertThat(history.json(seconds(10_000), 1)).contains("\"size\":[641,642,", ",999,null],\"leased\"");
         assertThat(history.json(seconds(13_585), 1)).contains("\"size\":[999,null]");
+    }
+
+    @Test
+    void aTeamGetsThePastOfItsOwnQueuesAndNoSumThatLacksOne() {
+        history.add(seconds(0), overview(5, 1, 2));
+        history.add(seconds(10), overview(7, 1, 2, 3));
+        Set<Integer> own = Set.of(2, 3);
+
+        assertThat(history.json(seconds(12), 2, own)).isEqualTo(history.json(seconds(12), 2));
+        assertThat(history.json(seconds(12), 1, own)).isEqualTo(history.json(seconds(12), 99));
+        assertThat(history.json(seconds(12), QueueHistory.ALL_QUEUES, own))
+                .contains("\"size\":[null,14],\"leased\":[null,2]");
     }
 
     /** The manual promises 1.5 MiB. */

@@ -66,7 +66,7 @@ class NodeMetricsTest {
         AtomicReference<Optional<QueueOverview>> shown = new AtomicReference<>(Optional.empty());
         try (NodeMetrics metrics = new NodeMetrics(data)) {
             metrics.show(() -> HealthTest.standing("running", "n2", 0, 0, 5, 5), Duration.ofSeconds(2));
-            metrics.showQueues(shown::get);
+            metrics.showQueues(sight -> shown.get());
             assertThat(metrics.text()).doesNotContain("ftqueue_queue_", "ftqueue_pushed");
 
             shown.set(Optional.of(new QueueOverview(

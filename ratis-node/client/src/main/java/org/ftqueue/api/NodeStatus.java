@@ -15,6 +15,7 @@ import java.util.UUID;
  * @param appliedIndex   index of the last entry applied here; equals {@code committedIndex} when nothing is on the way
  * @param committedIndex index of the last entry known to be on stable storage at a majority
  * @param snapshotIndex  index of the last durable snapshot, -1 if there is none
+ * @param queues         with access control, only the queues that the caller may read; {@code items} counts the items of those
  * @param pending        requests waiting in this node to be ordered
  * @param levels         {@link NodeLevels#FIRST} of a node of the first release
  */

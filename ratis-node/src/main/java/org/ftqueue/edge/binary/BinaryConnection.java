@@ -271,7 +271,8 @@ final class BinaryConnection implements Connection.Handler {
         } else if (frame instanceof ClientFrame.AskStatus ask) {
             reply(
                     ask.correlation(),
-                    new Outcome.Applied(Position.NONE, StatusCodec.encode(node.status(), version, ask.withSqs())));
+                    new Outcome.Applied(
+                            Position.NONE, StatusCodec.encode(node.status(local.sight()), version, ask.withSqs())));
         } else if (frame instanceof ClientFrame.AskMembers ask) {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, StatusCodec.encode(node.membership())));
         } else if (frame instanceof ClientFrame.Change change) {

@@ -11,6 +11,7 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.Sight;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.grpc.v1.AwaitItemRequest;
 import org.ftqueue.grpc.v1.AwaitItemResponse;
@@ -164,7 +165,8 @@ final class QueuesService extends QueuesGrpc.QueuesImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> call) {
-        call.onNext(StatusMessage.of(node.status()));
+        Sight sight = node.local().forCaller(CallOrigin.current().identity()).sight();
+        call.onNext(StatusMessage.of(node.status(sight)));
         call.onCompleted();
     }
 

@@ -1,8 +1,11 @@
 package org.ftqueue.edge.http;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.Sight;
 import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.Origin;
@@ -12,7 +15,8 @@ import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Caller;
 
 /**
- * Decides who sees what on the HTTP port. Items need an access key, or the node's {@link ConsoleToken} while access control is off.
+ * Identifies the callers of the HTTP port. Items need an access key, or the node's {@link ConsoleToken} while access control is off.
+ * Figures need a key while it is on.
  * The peer's address proves nothing, since a reverse proxy connects from loopback. Thread-safe.
  */
 public final class ConsoleAccess {
@@ -56,6 +60,54 @@ public final class ConsoleAccess {
                 : "";
     }
 
+    /** Returns whether the request has a well-formed access key, which nobody has checked. */
+    static boolean hasKey(HttpRequest request) {
+        try {
+            return !AccessKey.parse(secret(request)).id().isEmpty();
+        } catch (IllegalArgumentException noKey) {
+            return false;
+        }
+    }
+
+    /** Returns the answer to a request without a key, at a node that does not know yet whether it needs one. */
+    static Page rulesUnknown() {
+        return Page.unauthorized(
+                "This node has not caught up with its cluster, so it shows its figures only for an access key.\n");
+    }
+
+    /**
+     * Finds the queues whose figures a caller may see. Calls one of the two consumers once, on any thread.
+     *
+     * @param caughtUp as in {@link Figures}
+     */
+    void sight(
+            HttpRequest request,
+            Connection connection,
+            BooleanSupplier caughtUp,
+            Consumer<Sight> show,
+            Consumer<Page> refuse) {
+        // Only a node that requires TLS can have missed that access control was turned on.
+        if (!node.takesPlainConnections() && !caughtUp.getAsBoolean()) {
+            if (hasKey(request)) {
+                show.accept(Sight.NODE);
+            } else {
+                refuse.accept(rulesUnknown());
+            }
+        } else if (node.local().forCaller(Identity.UNKNOWN).sight().isAll()) {
+            show.accept(Sight.ALL);
+        } else if (secret(request).startsWith(AccessKey.PREFIX)) {
+            withKey(
+                    request,
+                    connection,
+                    origin -> show.accept(
+                            node.local().forCaller(origin.identity()).sight()),
+                    refuse);
+        } else {
+            refuse.accept(Page.unauthorized("Access control is on, so this page needs an access key."
+                    + " The right 'monitor' shows all queues, and 'read' shows one's own.\n"));
+        }
+    }
+
     /** @param answer called once, on any thread */
     void answer(HttpRequest request, Connection connection, Consumer<Page> answer) {
         String path = request.path();
@@ -72,7 +124,7 @@ public final class ConsoleAccess {
     private void identify(HttpRequest request, Connection connection, Consumer<Page> answer) {
         String secret = secret(request);
         if (secret.startsWith(AccessKey.PREFIX)) {
-            withKey(secret, request, connection, answer);
+            withKey(request, connection, origin -> ask(request, origin, connection, answer), answer);
         } else if (node.local().adminRefusal() != null) {
             // The token's holder has no name, and so no right.
             answer.accept(Page.unauthorized("Access control is on, so items need an access key."));
@@ -88,12 +140,12 @@ public final class ConsoleAccess {
         }
     }
 
-    private void withKey(String text, HttpRequest request, Connection connection, Consumer<Page> answer) {
+    private void withKey(HttpRequest request, Connection connection, Consumer<Origin> then, Consumer<Page> answer) {
         Origin origin = Origin.of(connection);
-        keys.holder(text, connection.caller())
+        keys.holder(secret(request), connection.caller())
                 .whenComplete((holder, failure) -> connection.thread().execute(() -> {
                     if (failure == null) {
-                        ask(request, origin.as(holder), connection, answer);
+                        then.accept(origin.as(holder));
                     } else {
                         RejectedException why = (RejectedException) failure;
                         keys.refused(origin, why);

@@ -5,8 +5,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.ftqueue.api.Sight;
 import org.ftqueue.edge.Listener;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.DaemonThreads;
@@ -28,7 +28,8 @@ public final class HttpServer implements Listener {
     private static final int THREADS = 2;
 
     private final Pages pages;
-    private final ConsoleAccess items;
+    private final Figures figures;
+    private final ConsoleAccess access;
     private final AtomicInteger threads = new AtomicInteger();
     private final HttpConnections connections = new HttpConnections(LIMITS, () -> this::respond);
 
@@ -37,20 +38,13 @@ public final class HttpServer implements Listener {
     private ServerSockets.Listening listening;
 
     /**
-     * @param health  looks how the node is
-     * @param metrics in the text format of Prometheus
-     * @param console what the console shows, as JSON
-     * @param history the last hour of the queue with an id, or of all queues for 0, as JSON
-     * @param items   what it does for those who may
+     * @param health looks how the node is
+     * @param access identifies the callers
      */
-    public HttpServer(
-            Supplier<Health> health,
-            Supplier<String> metrics,
-            Supplier<String> console,
-            IntFunction<String> history,
-            ConsoleAccess items) {
-        this.pages = new Pages(health, metrics, console, history);
-        this.items = items;
+    public HttpServer(Supplier<Health> health, Figures figures, ConsoleAccess access) {
+        this.pages = new Pages(health, figures);
+        this.figures = figures;
+        this.access = access;
     }
 
     @Override
@@ -81,22 +75,31 @@ public final class HttpServer implements Listener {
 
     private void respond(HttpRequest request, Connection connection, Consumer<HttpResponse> response) {
         Consumer<Page> answer = page -> response.accept(page.response());
-        if (ItemPages.has(request.path())) {
-            items.answer(request, connection, answer);
-        } else {
-            Caller caller = connection.caller();
-            makers.execute(() -> answer.accept(page(request, caller)));
+        Caller caller = connection.caller();
+        Consumer<Sight> show = sight -> make(answer, () -> answer.accept(page(request, caller, sight)));
+        // An unknown path gets its 404 as a file would.
+        switch (Audience.of(request.path()).orElse(Audience.FILES)) {
+            case HEALTH, FILES -> show.accept(Sight.NODE);
+            case FIGURES -> make(answer, () -> access.sight(request, connection, figures.caughtUp(), show, answer));
+            case ITEMS -> access.answer(request, connection, answer);
         }
     }
 
-    private Page page(HttpRequest request, Caller caller) {
-        try {
-            return Pages.dependsOnHost(request) && items.mayBeRebound(request, caller)
-                    ? pages.answerUnderForeignHost(request.method(), request.target())
-                    : pages.answer(request.method(), request.target());
-        } catch (RuntimeException e) {
-            return Page.plain(Page.MISTAKE, "this page cannot be made: " + e + "\n");
-        }
+    /** Runs a step off the I/O thread, since it may wait for the state's lock. */
+    private void make(Consumer<Page> answer, Runnable step) {
+        makers.execute(() -> {
+            try {
+                step.run();
+            } catch (RuntimeException e) {
+                answer.accept(Page.plain(Page.MISTAKE, "this page cannot be made: " + e + "\n"));
+            }
+        });
+    }
+
+    private Page page(HttpRequest request, Caller caller, Sight sight) {
+        return Pages.dependsOnHost(request) && access.mayBeRebound(request, caller)
+                ? pages.answerUnderForeignHost(request.method(), request.target())
+                : pages.answer(request.method(), request.target(), sight);
     }
 
     /** Drops the clients that still wait for an answer. Idempotent; also if it never listened. */

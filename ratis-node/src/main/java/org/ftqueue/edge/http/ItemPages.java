@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ftqueue.api.ItemFilter;
@@ -84,11 +85,11 @@ final class ItemPages {
         return Map.entry(path, new Route("POST", handler));
     }
 
-    static boolean has(String path) {
-        return ROUTES.containsKey(path);
+    static Set<String> paths() {
+        return ROUTES.keySet();
     }
 
-    /** Returns the only method of a path that it {@link #has}. */
+    /** Returns the only method of one of the {@link #paths}. */
     static String methodOf(String path) {
         return route(path).method();
     }

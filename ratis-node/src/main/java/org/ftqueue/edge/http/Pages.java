@@ -10,10 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.ftqueue.api.Sight;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.Health.Check;
 
@@ -61,15 +62,23 @@ final class Pages {
     /** The figures that only the console reads. */
     private static final Set<String> FIGURES = Set.of("/console.json", "/history.json");
 
-    private final Map<String, Function<URI, Page>> pages;
+    private final Map<String, BiFunction<URI, Sight, Page>> pages;
 
-    Pages(Supplier<Health> health, Supplier<String> metrics, Supplier<String> console, IntFunction<String> history) {
+    Pages(Supplier<Health> health, Figures figures) {
         this.pages = Map.of(
-                "/livez", target -> health("livez", health.get().live(), "", verbose(target)),
-                "/readyz", target -> ready(health.get(), verbose(target)),
-                "/metrics", target -> new Page(Page.OK, METRICS_TYPE, metrics.get()),
-                "/console.json", target -> Page.json(console.get()),
-                "/history.json", target -> history(target, history));
+                "/livez", (target, sight) -> health("livez", health.get().live(), "", verbose(target)),
+                "/readyz", (target, sight) -> ready(health.get(), verbose(target)),
+                "/metrics",
+                        (target, sight) -> new Page(
+                                Page.OK, METRICS_TYPE, figures.metrics().apply(sight)),
+                "/console.json", (target, sight) -> Page.json(figures.console().apply(sight)),
+                "/history.json",
+                        (target, sight) ->
+                                history(target, id -> figures.history().apply(sight, id)));
+    }
+
+    static Set<String> filePaths() {
+        return FILES.keySet();
     }
 
     private static Page history(URI target, IntFunction<String> history) {
@@ -97,7 +106,7 @@ final class Pages {
         }
     }
 
-    Page answer(String method, URI target) {
+    Page answer(String method, URI target, Sight sight) {
         String path = target.getPath() == null ? "" : target.getPath();
         if (!FILES.containsKey(path) && !pages.containsKey(path)) {
             return Page.plain(
@@ -107,7 +116,7 @@ final class Pages {
             return Page.wrongMethod("GET, HEAD", path + " can be read with GET only, not " + method + "\n");
         }
         Page file = FILES.get(path);
-        return file == null ? pages.get(path).apply(target) : file;
+        return file == null ? pages.get(path).apply(target, sight) : file;
     }
 
     /**
@@ -122,7 +131,7 @@ final class Pages {
     /** Answers without a word about the cluster. Health keeps its status, for probes that look like browsers. */
     Page answerUnderForeignHost(String method, URI target) {
         if (target.getPath() == null || !(target.getPath().equals("/metrics") || FIGURES.contains(target.getPath()))) {
-            int status = answer(method, target).status();
+            int status = answer(method, target, Sight.NODE).status();
             return Page.plain(status, status == Page.OK ? "ok\n" : "not ok\n");
         }
         return Page.unauthorized(
@@ -135,12 +144,12 @@ final class Pages {
                         .anyMatch(word -> word.equals("verbose") || word.startsWith("verbose="));
     }
 
-    /** Little room and lost chunks are said, and change nothing. */
+    /** Little room and lost chunks are said, and change nothing. Every caller may read this, so it names no queue. */
     private static Page ready(Health now, boolean verbose) {
         String room =
                 now.room().failure().map(little -> "[!]room: " + little + "\n").orElse("[+]room ok\n");
         String backlog = now.backlog().stream()
-                .map(check -> "[!]" + check.name() + ": " + check.failure().orElseThrow() + "\n")
+                .map(check -> "[!]" + check.name() + ": " + Health.withoutQueues(check) + "\n")
                 .collect(Collectors.joining());
         return health("readyz", now.ready(), room + backlog, verbose);
     }

@@ -12,6 +12,7 @@ import org.ftqueue.tls.Tls;
 public final class ProbeServer implements AutoCloseable {
     private final Supplier<List<Check>> ready;
     private final Supplier<String> metrics;
+    private final boolean needsKey;
     private final ServerSockets sockets;
     private final HttpConnections connections = new HttpConnections(
             HttpServer.LIMITS,
@@ -21,10 +22,11 @@ public final class ProbeServer implements AutoCloseable {
      * Creates a server that does not listen yet. Both suppliers are called on its I/O thread, and must not block.
      *
      * @param metrics in the text format of Prometheus
-     * @param tls     empty for plain HTTP
+     * @param tls     empty for plain HTTP. With TLS, the metrics are only for a caller with an access key
      */
     public ProbeServer(Supplier<List<Check>> ready, Supplier<String> metrics, Optional<Tls> tls) {
         this.sockets = ServerSockets.portable(1, "http-io").with(tls);
+        this.needsKey = tls.isPresent();
         this.ready = ready;
         this.metrics = metrics;
     }
@@ -42,7 +44,10 @@ public final class ProbeServer implements AutoCloseable {
         Page page = switch (request.path()) {
             case "/livez" -> Pages.health("livez", List.of(), "", verbose);
             case "/readyz" -> Pages.health("readyz", ready.get(), "", verbose);
-            case "/metrics" -> new Page(Page.OK, Pages.METRICS_TYPE, metrics.get());
+            case "/metrics" ->
+                needsKey && !ConsoleAccess.hasKey(request)
+                        ? ConsoleAccess.rulesUnknown()
+                        : new Page(Page.OK, Pages.METRICS_TYPE, metrics.get());
             default -> Page.plain(Page.NOT_FOUND, "nothing is here; there are /livez, /readyz and /metrics\n");
         };
         // A web page can make its own host name point here.

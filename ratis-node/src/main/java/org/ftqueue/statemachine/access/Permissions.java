@@ -80,6 +80,16 @@ public final class Permissions {
         return everywhere.has(Right.ADMIN);
     }
 
+    /** Returns whether the caller has no right at all. */
+    public boolean isEmpty() {
+        return everywhere.isEmpty() && parts.isEmpty();
+    }
+
+    /** Returns whether the caller may see the figures of all queues, and the totals of the cluster. */
+    public boolean seesAllFigures() {
+        return everywhere.allow(Right.MONITOR) || everywhere.allow(Right.READ);
+    }
+
     public boolean has(Right right, Label queue) {
         return everywhere.allow(right) || on(queue).allow(right);
     }

@@ -142,6 +142,9 @@ public enum LevelRule {
     /** A queue with a schedule or with kept jobs is not empty for a destroy. */
     SCHEDULES_AND_KEPT_JOBS_PREVENT_DESTROY(Level.NINTH, "`queue destroy` without `--force`"),
 
+    /** With access control, figures are only for callers who may read their queues. Before, every caller saw all figures. */
+    FIGURES_NEED_RIGHTS(Level.NINTH, "metrics, the console's figures and a node's status, with access control"),
+
     /** The delay of a push, a time to live and the lifetime of an access key go by elapsed time. Before, they went by replicated time. */
     OUTAGES_COUNT(Level.NINTH, "an outage, or the age of a restored backup"),
     /** The retention period counts from when an item first becomes ready. Before, it counted from the item's arrival. */

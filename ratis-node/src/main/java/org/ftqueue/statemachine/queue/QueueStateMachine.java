@@ -31,6 +31,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
+import org.ftqueue.api.Sight;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
@@ -616,9 +617,14 @@ public final class QueueStateMachine implements StateMachine {
      * @param most queues that are told apart
      */
     public Supplier<QueueOverview> overview(int most) {
-        QueueListing listing = listing();
+        return overview(most, Sight.ALL, Permissions.ALL);
+    }
+
+    /** The same for the queues in a sight. Their diagnoses name only queues that {@code caller} may read. */
+    public Supplier<QueueOverview> overview(int most, Sight sight, Permissions caller) {
+        QueueListing listing = QueueListing.of(queues, nowNanos, traffic, caller);
         FrozenTotals totals = FrozenTotals.of(queues, scheduled.all());
-        return () -> new QueueRanking(listing, most).overview(totals);
+        return () -> new QueueRanking(listing, most, sight).overview(totals);
     }
 
     /** Returns all queues as they are now, to be read by any thread. */

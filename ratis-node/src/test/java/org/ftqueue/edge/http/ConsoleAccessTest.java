@@ -277,6 +277,47 @@ class ConsoleAccessTest {
                 .isFalse();
     }
 
+    /** Returns the scope of the caller's sight, or the status of its refusal. */
+    private String sight(String fields, boolean caughtUp) {
+        List<String> answers = new ArrayList<>();
+        console.sight(
+                request("GET", "/metrics", fields),
+                connection,
+                () -> caughtUp,
+                sight -> answers.add(sight.scope().name()),
+                page -> answers.add(String.valueOf(page.status())));
+        thread.pass(Duration.ofSeconds(20));
+        assertThat(answers).hasSize(1);
+        return answers.get(0);
+    }
+
+    @Test
+    void figuresNeedAValidKeyAndItsRightsDecideWhich() {
+        assertThat(sight("", true)).isEqualTo("401");
+        assertThat(sight(bearer(TOKEN), true)).isEqualTo("401");
+        assertThat(sight(key(Rights.of(Right.MONITOR)), true)).isEqualTo("ALL");
+        assertThat(sight(key(Rights.of(Right.READ)), true)).as("on every queue").isEqualTo("ALL");
+        assertThat(sight(key(Rights.of(Right.BACKUP)), true)).isEqualTo("OWN");
+
+        node.change(new AccessCommand.RevokeKey(
+                GuardedNode.key(Rights.of(Right.MONITOR)).id()));
+        assertThat(sight(key(Rights.of(Right.MONITOR)), true)).isEqualTo("401");
+        node.change(new AccessCommand.Disable());
+        assertThat(sight("", true)).isEqualTo("ALL");
+    }
+
+    /** It may have been down while access control was turned on. */
+    @Test
+    void aNodeThatHasNotCaughtUpShowsOnlyItsOwnFiguresAndOnlyForAKey() {
+        node.change(new AccessCommand.Disable());
+
+        assertThat(sight("", false)).isEqualTo("401");
+        assertThat(sight("Authorization: Bearer ftqkey_1\r\n", false)).isEqualTo("401");
+        assertThat(sight(key(Rights.ALL), false)).isEqualTo("NODE");
+        node.takesPlainConnections = true;
+        assertThat(sight("", false)).isEqualTo("ALL");
+    }
+
     @Test
     void aRequestThatNamesNoQueueIsToldSo() {
         assertThat(askWith(Rights.ALL, "GET", "/items")).isEqualTo(Page.plain(400, "the request names no queue"));

@@ -54,11 +54,13 @@ class HttpServerTest {
         port = FreePorts.take();
         server = new HttpServer(
                 () -> new Health(List.of(new Health.Check("raft", Optional.empty())), List.of(), ROOM),
-                this::metrics,
-                () -> "{}",
-                id -> "{}",
+                figures(),
                 NO_ITEMS);
         server.listen(sockets, HOST, port);
+    }
+
+    private Figures figures() {
+        return new Figures(() -> true, sight -> metrics(), sight -> "{}", (sight, id) -> "{}");
     }
 
     private String metrics() {
@@ -219,8 +221,7 @@ class HttpServerTest {
 
     @Test
     void aTakenPortIsNamed() throws IOException {
-        try (HttpServer second =
-                new HttpServer(() -> new Health(List.of(), List.of(), ROOM), () -> "", () -> "", id -> "", NO_ITEMS)) {
+        try (HttpServer second = new HttpServer(() -> new Health(List.of(), List.of(), ROOM), figures(), NO_ITEMS)) {
             assertThatThrownBy(() -> second.listen(sockets, HOST, port))
                     .isInstanceOf(IOException.class)
                     .hasMessage("cannot listen on 127.0.0.1:" + port + ": Address already in use");

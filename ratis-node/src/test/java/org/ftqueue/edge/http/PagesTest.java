@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ftqueue.api.Sight;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.Health.Check;
 import org.junit.jupiter.api.Test;
@@ -23,12 +24,10 @@ class PagesTest {
 
     private final Pages pages = new Pages(
             () -> new Health(List.of(GOOD), List.of(GOOD, BAD, WORSE), LITTLE_ROOM),
-            () -> "ftqueue_live 1.0\n",
-            () -> "{}",
-            id -> "[" + id + "]");
+            new Figures(() -> true, sight -> "ftqueue_live 1.0\n", sight -> "{}", (sight, id) -> "[" + id + "]"));
 
     private Page get(String target) {
-        return pages.answer("GET", URI.create(target));
+        return pages.answer("GET", URI.create(target), Sight.ALL);
     }
 
     @Test
@@ -112,8 +111,9 @@ class PagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"POST", "PUT", "DELETE", "OPTIONS", "get"})
     void nothingCanBeChanged(String method) {
-        assertThat(pages.answer(method, URI.create("/metrics")))
+        assertThat(pages.answer(method, URI.create("/metrics"), Sight.ALL))
                 .isEqualTo(Page.wrongMethod("GET, HEAD", "/metrics can be read with GET only, not " + method + "\n"));
-        assertThat(pages.answer("HEAD", URI.create("/metrics")).status()).isEqualTo(200);
+        assertThat(pages.answer("HEAD", URI.create("/metrics"), Sight.ALL).status())
+                .isEqualTo(200);
     }
 }

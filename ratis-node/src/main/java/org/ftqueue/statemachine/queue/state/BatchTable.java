@@ -106,6 +106,11 @@ public final class BatchTable {
         return lastId;
     }
 
+    /** Returns the batches that are open, closed or blocked. */
+    public Stream<Batch> unfinished() {
+        return unfinished.stream().map(turn -> existing(turn.id()));
+    }
+
     /** Returns how many are open, closed or blocked. */
     public int unfinishedCount() {
         return unfinished.size();

@@ -36,7 +36,7 @@ final class Diagnoser {
     /** How much a diagnosis says. */
     enum Words {
         NONE,
-        /** No names of workers or groups, and no texts of jobs, since everybody may read it. */
+        /** No names of workers or groups, and no texts of jobs, since a caller without the right to read the queue may see it. */
         PUBLIC,
         ALL
     }

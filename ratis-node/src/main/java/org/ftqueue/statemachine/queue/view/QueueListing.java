@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.ftqueue.api.Diagnosis;
@@ -12,10 +13,12 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query.ListQueues;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.Right;
+import org.ftqueue.api.Sight;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.Glob;
 import org.ftqueue.statemachine.queue.state.BatchTable;
@@ -55,6 +58,23 @@ public record QueueListing(
                 queues.store(),
                 traffic,
                 caller);
+    }
+
+    /** Returns the queues in a sight, by id. Takes a moment for each queue, unless the sight shows all. */
+    NavigableMap<Integer, QueueView> queuesIn(Sight sight) {
+        if (sight.isAll()) {
+            return queues;
+        }
+        NavigableMap<Integer, QueueView> seen = new TreeMap<>();
+        queues.values().stream()
+                .filter(queue -> sight.shows(queue.label()))
+                .forEach(queue -> seen.put(queue.id(), queue));
+        return seen;
+    }
+
+    /** Returns the outcomes of a queue since its creation, with its done items. */
+    QueueOutcomes outcomes(QueueView queue) {
+        return queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id())));
     }
 
     QueuePage page(ListQueues list) {
@@ -134,7 +154,7 @@ public record QueueListing(
                 queue.options(),
                 seen,
                 queue.settings(),
-                queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))),
+                outcomes(queue),
                 queue.turns() == null ? 0 : queue.turns().groupsWithItems(),
                 FairSteps.unconvertedItems(queue),
                 orphaned(queue),

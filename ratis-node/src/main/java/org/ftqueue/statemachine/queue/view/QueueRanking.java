@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue.view;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -13,8 +14,8 @@ import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueueOverview.Ranked;
-import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.RecentOutcomes;
+import org.ftqueue.api.Sight;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.view.Diagnoser.Verdict;
 
@@ -25,6 +26,10 @@ import org.ftqueue.statemachine.queue.view.Diagnoser.Verdict;
 public final class QueueRanking {
     private final QueueListing listing;
     private final int most;
+    private final Sight sight;
+
+    /** The queues in the sight, by id. */
+    private final NavigableMap<Integer, QueueView> seen;
 
     /** By queue id; only queues in which something went wrong. */
     private final Map<Integer, RecentOutcomes> recent = new TreeMap<>();
@@ -34,11 +39,13 @@ public final class QueueRanking {
     /** By queue id; only queues whose work has stood still for long. */
     private final Map<Integer, Verdict> stuck = new TreeMap<>();
 
-    public QueueRanking(QueueListing listing, int most) {
+    public QueueRanking(QueueListing listing, int most, Sight sight) {
         this.listing = listing;
         this.most = most;
+        this.sight = sight;
+        this.seen = listing.queuesIn(sight);
         Optional<OutcomeCounts> earlier = listing.traffic().earlierOutcomes();
-        for (QueueView queue : listing.queues().values()) {
+        for (QueueView queue : seen.values()) {
             earlier.map(counts -> counts.until(queue))
                     .filter(found -> !found.equals(RecentOutcomes.NONE))
                     .ifPresent(found -> recent.put(queue.id(), found));
@@ -69,20 +76,15 @@ public final class QueueRanking {
                         forDeadLetters.contains(queue.id()),
                         GroupAges.of(queue, listing)))
                 .toList();
-        QueueTraffic traffic = listing.traffic().ofAll(totals.pushed(), totals.poppedForRate());
+        QueueSums sums =
+                sight.isAll() ? QueueSums.ofAll(listing, totals) : QueueSums.of(seen.values(), sight, listing, totals);
         int waiting = queues.stream()
                 .mapToInt(queue -> queue.details().traffic().waiting())
                 .sum();
         // Somebody may have begun to wait in between.
-        Others others = others(chosen, Math.max(0, traffic.waiting() - waiting));
+        Others others = others(chosen, Math.max(0, sums.traffic().waiting() - waiting));
         return new QueueOverview(
-                queues,
-                others,
-                totals.pushed(),
-                totals.popped(),
-                traffic,
-                totals.jobs(listing.done().values()),
-                standstillsOfOthers(chosen));
+                queues, others, sums.pushed(), sums.popped(), sums.traffic(), sums.jobs(), standstillsOfOthers(chosen));
     }
 
     private Map<String, Long> standstillsOfOthers(Set<Integer> chosen) {
@@ -121,8 +123,8 @@ public final class QueueRanking {
     }
 
     private TreeSet<Integer> chosen() {
-        if (listing.queues().size() <= most) {
-            return new TreeSet<>(listing.queues().keySet());
+        if (seen.size() <= most) {
+            return new TreeSet<>(seen.keySet());
         }
         TreeSet<Integer> chosen = new TreeSet<>();
         addWorst(RecentOutcomes::failureRatio, chosen);
@@ -147,7 +149,7 @@ public final class QueueRanking {
     private void addFirst(int count, Comparator<QueueView> order, TreeSet<Integer> chosen) {
         PriorityQueue<QueueView> kept = new PriorityQueue<>(
                 order.thenComparing(Comparator.comparingInt(QueueView::id).reversed()));
-        for (QueueView queue : listing.queues().values()) {
+        for (QueueView queue : seen.values()) {
             if (kept.size() < count || (count > 0 && order.compare(queue, kept.element()) > 0)) {
                 kept.add(queue);
             }
@@ -171,7 +173,7 @@ public final class QueueRanking {
         long dead = 0;
         RecentOutcomes theirs = RecentOutcomes.NONE;
         long sinceNanos = Long.MAX_VALUE;
-        for (QueueView queue : listing.queues().values()) {
+        for (QueueView queue : seen.values()) {
             if (!chosen.contains(queue.id())) {
                 count++;
                 ready += queue.readyCount();

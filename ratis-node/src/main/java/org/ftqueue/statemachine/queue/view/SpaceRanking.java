@@ -8,6 +8,7 @@ import java.util.PriorityQueue;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.LargestQueues;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.QueueSpace;
 import org.ftqueue.ordering.SpaceOwner;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,24 @@ public final class SpaceRanking {
                 byHeap.smallQueues(),
                 byDisk.smallQueues(),
                 new LargestQueues(byHeap.largestQueues(), byDisk.largestQueues()));
+    }
+
+    /** Returns the space that these owners take of a node's limits, and the largest of their queues. */
+    public static NodeSpace partOf(NodeSpace node, Stream<SpaceOwner> owners) {
+        SpaceRanking byHeap = new SpaceRanking(true);
+        SpaceRanking byDisk = new SpaceRanking(false);
+        owners.forEach(owner -> {
+            byHeap.offer(owner);
+            byDisk.offer(owner);
+        });
+        return new NodeSpace(
+                byHeap.partOf(node.heap()),
+                byDisk.partOf(node.disk()),
+                new LargestQueues(byHeap.largestQueues(), byDisk.largestQueues()));
+    }
+
+    private NodeSpace.Use partOf(NodeSpace.Use node) {
+        return new NodeSpace.Use(wholeBytes, node.limitBytes(), node.reserveBytes());
     }
 
     private void offer(SpaceOwner owner) {
