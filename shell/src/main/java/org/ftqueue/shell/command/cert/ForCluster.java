@@ -22,14 +22,9 @@ final class ForCluster {
             description = "Configuration file to read the cluster's name from.")
     private Path file;
 
-    private ClusterConfig config;
-
     /** What the file says, if one was named. */
     Optional<ClusterConfig> config() {
-        if (config == null && file != null) {
-            config = ClusterConfigFile.read(file);
-        }
-        return Optional.ofNullable(config);
+        return Optional.ofNullable(file).map(ClusterConfigFile::read);
     }
 
     Optional<String> name() {

@@ -90,6 +90,16 @@ class CertCommandsTest {
     }
 
     @Test
+    void eachLineOfAScriptReadsItsOwnConfiguration() {
+        assertThat(
+                        ftq(
+                                7,
+                                "-e",
+                                "cert client ann --request --config ../conf/raft-3.yaml; cert client bob --request --config missing.yaml"))
+                .contains("missing.yaml");
+    }
+
+    @Test
     void anAuthorityCertifiesForItsOwnCluster() {
         assertThat(ftq(2, "cert", "node", "n1", "--cluster", "other")).contains("belongs to cluster orders, not other");
     }
