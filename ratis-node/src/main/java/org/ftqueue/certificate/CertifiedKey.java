@@ -31,7 +31,8 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
         return text.toString();
     }
 
-    private static String pem(X509Certificate certificate) {
+    /** Returns a certificate alone, as PEM. */
+    public static String pem(X509Certificate certificate) {
         try {
             return Pem.text("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException e) {

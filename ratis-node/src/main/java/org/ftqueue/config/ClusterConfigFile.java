@@ -57,6 +57,16 @@ public final class ClusterConfigFile {
                 .config();
     }
 
+    /**
+     * Reads the text of a cluster's file. Relative paths stay relative.
+     *
+     * @param source what messages call the text
+     * @throws ConfigException with every mistake in it
+     */
+    public static ClusterConfig parse(String source, String yaml) {
+        return parse(source, yaml, Path.of(""), Overrides.NONE).config();
+    }
+
     static EffectiveConfig parse(String file, String yaml, Path directory, Overrides overrides) {
         return new ConfigRecords(Settings.parse(ConfigKeys.FILE, file, yaml, overrides)).make(directory);
     }
@@ -66,12 +76,11 @@ public final class ClusterConfigFile {
         return write(config, true);
     }
 
-    private static String write(ClusterConfig config, boolean withElectionMax) {
+    /** Returns the section {@code nodes} of a file. */
+    public static String write(List<NodeConfig> nodes) {
         StringBuilder out = new StringBuilder();
-        line(out, "", ConfigKeys.CLUSTER, config.name());
-        line(out, "", ConfigKeys.DATA, quoted(config.data().toString()));
         out.append("nodes:\n");
-        for (NodeConfig node : config.nodes()) {
+        for (NodeConfig node : nodes) {
             out.append("  - {id: ").append(node.id());
             out.append(host(node.host(), node.bind()));
             out.append(", raft: ").append(node.raftPort());
@@ -82,6 +91,14 @@ public final class ClusterConfigFile {
             node.sqsPort().ifPresent(port -> out.append(", sqs: ").append(port));
             out.append("}\n");
         }
+        return out.toString();
+    }
+
+    private static String write(ClusterConfig config, boolean withElectionMax) {
+        StringBuilder out = new StringBuilder();
+        line(out, "", ConfigKeys.CLUSTER, config.name());
+        line(out, "", ConfigKeys.DATA, quoted(config.data().toString()));
+        out.append(write(config.nodes()));
         config.tls().ifPresent(tls -> {
             out.append("tls:\n");
             line(

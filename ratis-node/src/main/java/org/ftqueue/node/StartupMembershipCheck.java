@@ -179,15 +179,17 @@ final class StartupMembershipCheck {
         Optional<Member> known = who.membership().member(self.id());
         boolean founded = who.clusterId().isPresent();
         if (known.isPresent() && !who.membership().awaited().contains(self.id())) {
-            throw new NodeStartException(self.id() + " belongs to cluster " + config.name() + " already, and "
+            throw new NodeStartException.ClusterExists(self.id() + " belongs to cluster " + config.name()
+                    + " already, and "
                     + config.dataOf(self.id()) + " is empty: its disk was lost or is not mounted; if it is lost, start "
                     + self.id() + " with --join, then 'ftq cluster replace " + self.id() + " "
                     + ShellWord.of(self.binaryAddress())
                     + "'; " + recovery(other));
         }
         if (known.isEmpty() && founded) {
-            throw new NodeStartException("cluster " + config.name() + " exists already, without " + self.id()
-                    + "; start it with --join, then 'ftq cluster add " + ShellWord.of(self.binaryAddress()) + "'");
+            throw new NodeStartException.ClusterExists("cluster " + config.name() + " exists already, without "
+                    + self.id() + "; start it with --join, then 'ftq cluster add " + ShellWord.of(self.binaryAddress())
+                    + "'");
         }
         requireSameFounders(other, who);
     }

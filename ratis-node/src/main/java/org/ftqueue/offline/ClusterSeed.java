@@ -15,6 +15,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.node.DirectoryLock;
+import org.ftqueue.node.FoundingPermit;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -91,6 +92,7 @@ public final class ClusterSeed {
             if (Files.exists(lock)) {
                 DirectoryLock.take(directory).close();
             }
+            FoundingPermit.in(directory).delete();
             if (!contents(directory).stream().allMatch(lock::equals)) {
                 throw new NodeStartException(
                         directory + " is not empty; a new cluster begins with empty directories, so move it away");

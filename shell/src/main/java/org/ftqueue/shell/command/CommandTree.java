@@ -31,6 +31,7 @@ import org.ftqueue.shell.command.completion.CompletionCommand;
 import org.ftqueue.shell.command.definitions.DefinitionsCommands;
 import org.ftqueue.shell.command.doctor.DoctorCommand;
 import org.ftqueue.shell.command.group.GroupCommands;
+import org.ftqueue.shell.command.install.InitCommand;
 import org.ftqueue.shell.command.load.LoadCommands;
 import org.ftqueue.shell.command.local.LocalCommands;
 import org.ftqueue.shell.command.node.LogCommands;
@@ -101,6 +102,7 @@ final class CommandTree {
             new TopLevel("sequencer", SequencerCommands.class),
             new TopLevel("causal", CausalCommands.class),
             new TopLevel("config", ConfigCommands.class),
+            new TopLevel("init", InitCommand.class),
             new TopLevel("cert", CertCommands.class),
             new TopLevel("bench", BenchCommands.class),
             new TopLevel("clocks", ClockCommands.class),

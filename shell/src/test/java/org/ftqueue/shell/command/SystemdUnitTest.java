@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.TestEnvironment;
@@ -17,19 +19,26 @@ import picocli.CommandLine.ParseResult;
 class SystemdUnitTest {
     private static final Path UNIT = Path.of("../conf/systemd/ftq@.service");
 
-    private static final Path SECURITY = Path.of("../ratis-node/docs/operating/security.md");
+    /** Ubuntu 22.04 has the oldest systemd of the systems that the manual names. Check a new word against its manual pages. */
+    private static final String SPECIFIERS_OF_SYSTEMD_249 = "%[%inS]";
+
+    private static final String KEYS_OF_SYSTEMD_249 = """
+            After ConditionPathExistsGlob Description DynamicUser Environment EnvironmentFile ExecCondition ExecStart Group
+            KillMode LimitNOFILE LoadCredential LockPersonality NoNewPrivileges OnCalendar Persistent PrivateDevices PrivateTmp
+            ProtectClock ProtectControlGroups ProtectHome ProtectHostname ProtectKernelLogs ProtectKernelModules
+            ProtectKernelTunables ProtectSystem RandomizedDelaySec ReadWritePaths Requires RequiresMountsFor Restart
+            RestartPreventExitStatus RestartSec RestrictAddressFamilies RestrictNamespaces RestrictRealtime RestrictSUIDSGID
+            StateDirectory StateDirectoryMode SuccessExitStatus SystemCallArchitectures SystemCallFilter TimeoutStartSec
+            TimeoutStopSec Type UMask User WantedBy Wants
+            """;
+
+    /** Also in a comment that proposes it. Variables have no small letter. */
+    private static final Pattern SETTING = Pattern.compile("(?m)^(?:# {8})?([A-Z][A-Z]?[a-z][A-Za-z]*)=(.*)");
 
     private static List<String> lines;
 
-    /** What the comment proposes to write elsewhere, each on a line of its own that is indented. */
-    private static List<String> proposed;
-
     @BeforeAll
     static void read() throws Exception {
-        proposed = Files.readAllLines(UNIT).stream()
-                .filter(line -> line.startsWith("#        "))
-                .map(line -> line.substring(1).strip())
-                .toList();
         lines = Files.readAllLines(UNIT).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
@@ -55,17 +64,12 @@ class SystemdUnitTest {
         assertThat(words.remove(0)).isEqualTo("/usr/local/ftqueue/bin/ftq");
         assertThat(words.remove(words.size() - 1)).isEqualTo("$FTQ_START_OPTIONS");
         words.replaceAll(word -> word.replace("%i", "n1"));
-        String variable = "FTQ_START_OPTIONS=";
-        proposed.stream()
-                .filter(line -> line.startsWith(variable))
-                .forEach(line ->
-                        words.addAll(List.of(line.substring(variable.length()).split(" "))));
 
         ParseResult parsed = TestEnvironment.tree().parseArgs(words.toArray(String[]::new));
         ParseResult start = parsed.subcommand().subcommand();
         assertThat(start.commandSpec().qualifiedName()).isEqualTo("ftq node start");
         assertThat(start.matchedOptionValue("--id", "")).isEqualTo("n1");
-        assertThat(start.matchedOptionValue("--bootstrap", false)).isTrue();
+        assertThat(start.hasMatchedOption("--bootstrap")).isFalse();
         assertThat(start.hasMatchedOption("--insecure")).isFalse();
         assertThat(start.unmatched()).isEmpty();
     }
@@ -81,18 +85,35 @@ class SystemdUnitTest {
                 .subcommand()
                 .subcommand();
         assertThat(relay.commandSpec().qualifiedName()).isEqualTo("ftq outbox relay");
-        assertThat(relay.matchedOptionValue("--database-file", Path.of(""))).hasToString("%d/database.url");
+        assertThat(relay.matchedOptionValue("--database-file", Path.of("")))
+                .hasToString("${CREDENTIALS_DIRECTORY}/database.url");
         assertThat(relay.hasMatchedOption("--http")).isTrue();
         assertThat(unit).contains("\nLoadCredential=database.url:");
     }
 
-    /** As the page about certificates has it, and with the variable of a key that there is. */
     @Test
-    void theNodeGetsItsCertificate() throws Exception {
-        assertThat(proposed).contains("[Service]", "Environment=FTQ_TLS_CERTIFICATE=%d/%i.pem");
-        assertThat(Files.readAllLines(SECURITY))
-                .containsSequence(
-                        proposed.subList(0, proposed.indexOf("Environment=FTQ_TLS_CERTIFICATE=%d/%i.pem") + 1));
+    void unitsAndRecipesLoadOnUbuntu2204() throws Exception {
+        List<MatchResult> settings = new ArrayList<>();
+        for (Path directory : List.of(UNIT.resolveSibling(""), Path.of("../ratis-node/docs"))) {
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.filter(each -> each.toString().matches(".*\\.(service|timer|md)"))
+                        .toList()) {
+                    String text = Files.readString(file);
+                    if (text.contains("[Service]") || text.contains("[Timer]")) {
+                        SETTING.matcher(text).results().forEach(settings::add);
+                    }
+                }
+            }
+        }
+
+        assertThat(settings)
+                .extracting(setting -> setting.group(1))
+                .contains("LoadCredential", "KillMode", "OnCalendar")
+                .isSubsetOf(KEYS_OF_SYSTEMD_249.split("\\s+", -1));
+        assertThat(settings)
+                .extracting(MatchResult::group)
+                .noneMatch(
+                        line -> line.replaceAll(SPECIFIERS_OF_SYSTEMD_249, "").contains("%"));
     }
 
     @Test

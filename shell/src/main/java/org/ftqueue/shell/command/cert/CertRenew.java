@@ -143,7 +143,7 @@ final class CertRenew extends ShellCommand {
     }
 
     /** With every other authority that the file had: while one takes the place of another, both are trusted. */
-    private static CertifiedKey trustingAsBefore(CertifiedKey identity, IdentityFile old) {
+    static CertifiedKey trustingAsBefore(CertifiedKey identity, IdentityFile old) {
         List<X509Certificate> chain = new ArrayList<>(identity.chain());
         old.authorities().stream()
                 .filter(other ->

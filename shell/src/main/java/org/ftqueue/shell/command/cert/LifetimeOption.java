@@ -25,7 +25,11 @@ final class LifetimeOption {
         if (days != null && (days < 1 || days > MOST_DAYS)) {
             throw Failure.usage("--days is 1 to " + MOST_DAYS + ", not " + days);
         }
+        return fromNow(days == null ? usualDays : days);
+    }
+
+    static Validity fromNow(int days) {
         Instant now = Instant.now();
-        return new Validity(now.minus(BEFORE_NOW), now.plus(Duration.ofDays(days == null ? usualDays : days)));
+        return new Validity(now.minus(BEFORE_NOW), now.plus(Duration.ofDays(days)));
     }
 }

@@ -9,6 +9,8 @@ import org.ftqueue.env.LinkFaults;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.node.StartMode;
+import org.ftqueue.shell.command.install.InstalledStart;
+import org.ftqueue.shell.command.install.NodeInstall;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
@@ -23,8 +25,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ftq node}: this process as a node. */
-@Command(name = "node", description = "Run one node of a cluster, or update the member addresses that it has stored.")
-@Subcommands({NodeCommands.Start.class, NodeReaddress.class})
+@Command(name = "node", description = "Install or run one node of a cluster, or update its stored member addresses.")
+@Subcommands({NodeInstall.class, NodeCommands.Start.class, NodeReaddress.class})
 public final class NodeCommands extends CommandGroup {
 
     @Command(
@@ -35,6 +37,7 @@ public final class NodeCommands extends CommandGroup {
                 "A node with an empty data directory contacts the other nodes first. With --bootstrap, it forms a",
                 "new cluster once all nodes of the file run and are empty too. With --join, it waits to be added to",
                 "their cluster, as a new node or to replace a node that lost its disk.",
+                "A node that 'ftq node install' has set up needs neither option.",
                 "--set overrides FTQ_… variables, which override the file; 'ftq config show' shows the result."
             },
             footer = {
@@ -95,7 +98,9 @@ public final class NodeCommands extends CommandGroup {
             if (startMode == StartMode.BOOTSTRAP && !insecure) {
                 refuseOptionalTls(config, nodeId);
             }
-            FtqNode node = FtqNode.start(config, nodeId, startMode, shell.output()::remark);
+            FtqNode node = empty == null && InstalledStart.appliesTo(file)
+                    ? InstalledStart.start(config, nodeId, shell.output()::remark)
+                    : FtqNode.start(config, nodeId, startMode, shell.output()::remark);
             return Foreground.run(node::stop, node::awaitStopped);
         }
 
