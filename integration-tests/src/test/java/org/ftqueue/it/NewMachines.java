@@ -13,14 +13,13 @@ import org.ftqueue.it.process.Distribution;
 
 /** Runs commands on three new Debian machines with systemd, which have nothing of this one. Needs root and the network. */
 public final class NewMachines {
-    /** Installs the package on all machines, and the configuration on the first. */
-    public static final String INSTALL = """
+    /** Installs the package on all machines. */
+    private static final String PACKAGES = """
             for node in n2 n3; do
               scp ./*.deb $node:
               ssh $node apt install ./*.deb
             done
             apt install ./*.deb
-            cp cluster.yaml /etc/ftqueue
             """;
 
     static final Path SCRIPTS =
@@ -30,7 +29,12 @@ public final class NewMachines {
 
     private NewMachines() {}
 
-    /** Runs the commands on n1, whose home directory has this package and the manual's configuration. Returns their output. */
+    /** Returns the commands that install the manual's cluster, and make it the current context. */
+    public static String install() throws IOException {
+        return PACKAGES + PageBlocks.with("operating/installing.md", "bash", "ftq init") + "ftq use prod\n";
+    }
+
+    /** Runs the commands on n1, whose home directory has this package. Returns their output. */
     public static List<String> run(Path directory, Path debianPackage, String commands)
             throws IOException, InterruptedException {
         succeed(
@@ -46,7 +50,6 @@ public final class NewMachines {
                 SCRIPTS.resolve("new-machines.sh").toString(),
                 directory.toString(),
                 debianPackage.toString(),
-                PageBlocks.of("operating/operating.md", "yaml").get(0),
                 commands);
     }
 

@@ -29,6 +29,14 @@ public final class PageBlocks {
                 .toList();
     }
 
+    /** Returns the first block in this language that has the text. */
+    public static String with(String page, String language, String text) throws IOException {
+        return of(page, language).stream()
+                .filter(block -> block.contains(text))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Returns the text of each page, by its path in the manual. */
     public static Map<String, String> all() throws IOException {
         Map<String, String> pages = new TreeMap<>();

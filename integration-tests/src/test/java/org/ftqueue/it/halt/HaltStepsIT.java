@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class HaltStepsIT {
     private static final String ON_SYSTEMD = """
+            ftq queue create jobs
             seq 100 | ftq queue push jobs --file -
             ftq cluster transfer n1
             ftq queue push jobs bad-command --deadline 5s || true
@@ -116,9 +117,7 @@ class HaltStepsIT {
         List<String> output = NewMachines.run(
                 directory,
                 faulty,
-                NewMachines.INSTALL
-                        + block("operating/installing.md", "bash", "ftq cert init")
-                        + ON_SYSTEMD.formatted(steps.get(0), steps.get(1), steps.get(2)));
+                NewMachines.install() + ON_SYSTEMD.formatted(steps.get(0), steps.get(1), steps.get(2)));
 
         assertThatTheClusterIsBack(output, "jobs: 100");
     }
@@ -128,13 +127,13 @@ class HaltStepsIT {
     void theStepsForKubernetesWorkOnAStandIn() throws Exception {
         plantInCopy();
         List<String> steps = steps();
-        String firstStart = block("operating/containers.md", "text", "kubectl apply -f ftqueue.yaml")
+        String firstStart = PageBlocks.with("operating/containers.md", "text", "kubectl apply -f ftqueue.yaml")
                 .lines()
                 .map(line -> line.substring("$ ".length()))
                 .collect(Collectors.joining("\n"));
 
         List<String> output = runInNamespaces(ON_STAND_IN.formatted(
-                block("operating/containers.md", "bash", "kubectl create secret"),
+                PageBlocks.with("operating/containers.md", "bash", "kubectl create secret"),
                 firstStart,
                 steps.get(3),
                 steps.get(4),
@@ -194,13 +193,6 @@ class HaltStepsIT {
         return steps.stream()
                 .map(step -> step.replace("--before 4711", "$options"))
                 .toList();
-    }
-
-    private static String block(String page, String language, String text) throws IOException {
-        return PageBlocks.of(page, language).stream()
-                .filter(block -> block.contains(text))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static void assertThatTheClusterIsBack(List<String> output, String jobs) {

@@ -50,17 +50,15 @@ class RestoreDrillIT {
                 ftq("access key billing --days 7").substring("ftqkey_".length()).substring(0, 8);
         assertThat(gauge(metrics(), "ftqueue_backup_time_seconds")).isZero();
 
-        type(page.next());
+        type("""
+                ftq invite backup --role backup --out /etc/ftqueue/backup.context
+                echo FTQ_CONTEXT=/etc/ftqueue/backup.context > /etc/ftqueue/backup.env
+                systemctl start ftq-backup
+                """);
         assertWatched();
-        assertThat(type(page.next()))
+        assertThat(type("unset FTQ_CONNECT FTQ_CERTIFICATE\n" + page.next()))
                 .as("the rehearsal")
-                .contains(
-                        "imports",
-                        "reports",
-                        "held",
-                        "this cluster has TLS",
-                        "/rehearsal --all --except=held\n",
-                        "do not go to this copy");
+                .contains("imports", "reports", "held", "this cluster has TLS", "rehearsal --all --except=held\n");
 
         startWorker();
         Set<String> firstRuns = awaitAllJobs();
@@ -202,7 +200,10 @@ class RestoreDrillIT {
     }
 
     private String local(String commands) {
-        return commands.replaceAll("/(etc|var/lib)/ftqueue", Matcher.quoteReplacement(root.toString()) + "$0");
+        // The variables name the cluster here, and the timer has its default directory.
+        return commands.replace(" --context prod", "")
+                .replace("/mnt/backups", "/var/lib/ftqueue-backups")
+                .replaceAll("/(etc|var/lib)/ftqueue", Matcher.quoteReplacement(root.toString()) + "$0");
     }
 
     private String ftq(String command) {

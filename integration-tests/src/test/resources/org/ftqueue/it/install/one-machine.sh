@@ -7,8 +7,8 @@ ssh() {
   cat | (eval "$*")
 }
 
-chown() {
-  test -e "$2"
+sudo() {
+  eval "$*"
 }
 
 setting() {
@@ -30,7 +30,7 @@ systemctl() {
   local name=${*: -1}
   local node=${name#*@} unit=${name/@*/@}.service
   case "$1 $name" in
-    'start ftq@'*)
+    'start ftq@'* | 'enable ftq@'*)
       service >>"$ROOT/$node.log" 2>&1 </dev/null &
       echo $! >"$ROOT/$node.pid"
       ;;
