@@ -14,6 +14,7 @@ import org.ftqueue.api.QueueLimits;
  * @param nodes  in order of their ids
  * @param tls    empty if the nodes speak without
  * @param limits the first limits; once the cluster is founded they are replicated state
+ * @param users  who is served without a certificate, unless TLS is required
  */
 public record ClusterConfig(
         String name,
@@ -22,7 +23,8 @@ public record ClusterConfig(
         Optional<TlsConfig> tls,
         SqsConfig sqs,
         RaftConfig raft,
-        QueueLimits limits) {
+        QueueLimits limits,
+        AllowedUsers users) {
     /** What a node can tell of, in one answer. */
     public static final int MAX_NODES = 256;
 
@@ -38,7 +40,7 @@ public record ClusterConfig(
             Optional<TlsConfig> tls,
             RaftConfig raft,
             QueueLimits limits) {
-        this(name, data, nodes, tls, SqsConfig.DEFAULT, raft, limits);
+        this(name, data, nodes, tls, SqsConfig.DEFAULT, raft, limits, AllowedUsers.NONE);
     }
 
     public ClusterConfig(String name, Path data, List<NodeConfig> nodes, RaftConfig raft, QueueLimits limits) {
@@ -52,7 +54,12 @@ public record ClusterConfig(
 
     /** The same cluster with its nodes elsewhere, or with others. */
     public ClusterConfig with(Path newData, List<NodeConfig> newNodes) {
-        return new ClusterConfig(name, newData, newNodes, tls, sqs, raft, limits);
+        return new ClusterConfig(name, newData, newNodes, tls, sqs, raft, limits, users);
+    }
+
+    /** Returns the same cluster, which also serves these users. */
+    public ClusterConfig allowing(AllowedUsers more) {
+        return new ClusterConfig(name, data, nodes, tls, sqs, raft, limits, users.and(more));
     }
 
     public Optional<NodeConfig> node(NodeId id) {

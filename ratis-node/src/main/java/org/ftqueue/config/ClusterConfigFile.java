@@ -98,6 +98,9 @@ public final class ClusterConfigFile {
         StringBuilder out = new StringBuilder();
         line(out, "", ConfigKeys.CLUSTER, config.name());
         line(out, "", ConfigKeys.DATA, quoted(config.data().toString()));
+        if (!config.users().names().isEmpty()) {
+            line(out, "", ConfigKeys.ALLOW_USERS, quoted(config.users().toString()));
+        }
         out.append(write(config.nodes()));
         config.tls().ifPresent(tls -> {
             out.append("tls:\n");

@@ -34,6 +34,7 @@ public final class ConfigExample {
         out.append("\n");
         out.key("", ConfigKeys.CLUSTER, "demo");
         out.key("", ConfigKeys.DATA, "data");
+        out.leftOut("", ConfigKeys.ALLOW_USERS, "root");
         out.entries(ConfigKeys.FILE);
         for (int number = 1; number <= nodes; number++) {
             out.append("  - {id: n").append(number);

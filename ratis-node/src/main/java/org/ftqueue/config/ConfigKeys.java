@@ -30,6 +30,13 @@ final class ConfigKeys {
             "Node n1 keeps its state in the directory n1 below this one. A relative path starts at the"
                     + " file, and `~/` in the home directory of the user who runs the node.");
 
+    static final ConfigKey<AllowedUsers> ALLOW_USERS = follows(
+            Section.TOP,
+            "allowUsers",
+            ValueType.parsedBy(AllowedUsers.FORM, AllowedUsers::parse),
+            "none",
+            "Without TLS, a node serves its own user, root, and these users of its machine.");
+
     static final ConfigKey<NodeId> ID =
             required(Section.NODES, "id", ValueType.nodeId(), "Which node this entry is: n1, n2, … or 1, 2, …");
     static final ConfigKey<String> HOST = otherwise(
@@ -179,6 +186,7 @@ final class ConfigKeys {
             List.of(
                     CLUSTER,
                     DATA,
+                    ALLOW_USERS,
                     ID,
                     HOST,
                     BIND,

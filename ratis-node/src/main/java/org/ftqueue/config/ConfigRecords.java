@@ -29,6 +29,7 @@ final class ConfigRecords {
     EffectiveConfig make(Path directory) {
         Optional<String> name = settings.read(ConfigKeys.CLUSTER, "");
         Path data = path(ConfigKeys.DATA, settings.read(ConfigKeys.DATA), directory);
+        AllowedUsers users = settings.read(ConfigKeys.ALLOW_USERS, "").orElse(AllowedUsers.NONE);
         List<NodeConfig> nodes = new ArrayList<>();
         settings.entries().forEach(node -> node(node).ifPresent(nodes::add));
         int count = settings.entries().size();
@@ -45,7 +46,7 @@ final class ConfigRecords {
         QueueLimits limits = limits(settings, ConfigKeys.MAX_ITEMS, ConfigKeys.MAX_BYTES);
         settings.errors().throwIfAny();
 
-        ClusterConfig config = new ClusterConfig(name.orElseThrow(), data, nodes, tls, sqs, raft, limits);
+        ClusterConfig config = new ClusterConfig(name.orElseThrow(), data, nodes, tls, sqs, raft, limits, users);
         List<Setting> effective = settings.effective().stream()
                 .map(setting -> setting.path().equals(ConfigKeys.DATA.path())
                         ? new Setting(setting.path(), data.toString(), setting.origin())

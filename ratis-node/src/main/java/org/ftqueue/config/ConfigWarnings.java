@@ -36,6 +36,8 @@ final class ConfigWarnings {
         found.unreachable(nodes, "nodes");
         if (!config.isSecured()) {
             found.exposed(nodes, "'node start' needs " + ConfigKeys.CERTIFICATE.path() + " or --insecure");
+        } else if (!config.users().names().isEmpty()) {
+            found.about(ConfigKeys.ALLOW_USERS, "has no effect with TLS, where certificates and keys decide");
         }
         found.timeouts(config.raft());
         found.disk(config.data());

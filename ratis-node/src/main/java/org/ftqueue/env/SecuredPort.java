@@ -156,6 +156,10 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
             if (certified && caller.equals(Caller.ANONYMOUS) && !takesKeys() && !tls.isOptional()) {
                 throw new CertificateException("this port requires a certificate, and the caller presented none");
             }
+            if (!caller.equals(Caller.ANONYMOUS)) {
+                // In the mode 'optional', a certificate counts whichever user presents it.
+                context.channel().attr(UserRefusal.KEY).set(null);
+            }
             known = !certified || !caller.equals(Caller.ANONYMOUS) || tls.isOptional();
             admitted(context, caller);
         } catch (CertificateException e) {

@@ -2,6 +2,7 @@ package org.ftqueue.env;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -58,10 +59,11 @@ public final class ServerSockets extends Sockets {
     private static final int RELEASE_SECONDS = 5;
 
     private final boolean epoll;
+    private final LocalUsers users;
     private final ChannelGroup accepted = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
     private final Handshakes handshakes = new Handshakes();
 
-    private ServerSockets(EventLoopGroup loops, boolean epoll, Optional<Tls> tls) {
+    private ServerSockets(EventLoopGroup loops, boolean epoll, Optional<Tls> tls, LocalUsers users) {
         super(
                 loops,
                 epoll ? EpollSocketChannel.class : NioSocketChannel.class,
@@ -69,18 +71,21 @@ public final class ServerSockets extends Sockets {
                 NameResolver.system(),
                 tls);
         this.epoll = epoll;
+        this.users = users;
     }
 
     /** Starts event threads with the fastest mechanism of the platform: epoll where it is available. */
     public static ServerSockets forNode(int threads, String name) {
         return Epoll.isAvailable()
-                ? new ServerSockets(loops(threads, name, EpollIoHandler.newFactory()), true, Optional.empty())
+                ? new ServerSockets(
+                        loops(threads, name, EpollIoHandler.newFactory()), true, Optional.empty(), LocalUsers.EVERYBODY)
                 : portable(threads, name);
     }
 
     /** Starts event threads with the mechanism that starts fastest and needs no native library. */
     public static ServerSockets portable(int threads, String name) {
-        return new ServerSockets(loops(threads, name, NioIoHandler.newFactory()), false, Optional.empty());
+        return new ServerSockets(
+                loops(threads, name, NioIoHandler.newFactory()), false, Optional.empty(), LocalUsers.EVERYBODY);
     }
 
     private static EventLoopGroup loops(int threads, String name, IoHandlerFactory mechanism) {
@@ -89,7 +94,17 @@ public final class ServerSockets extends Sockets {
 
     @Override
     public ServerSockets with(Optional<Tls> security) {
-        return new ServerSockets(eventLoops(), epoll, security);
+        return new ServerSockets(eventLoops(), epoll, security, users);
+    }
+
+    /** Returns the same event threads, whose ports serve only these users without a certificate. */
+    public ServerSockets serving(LocalUsers served) {
+        return new ServerSockets(eventLoops(), epoll, tls(), served);
+    }
+
+    /** Returns the users that its ports serve without a certificate. */
+    public LocalUsers users() {
+        return users;
     }
 
     /** Also closes the accepted connections itself: an event thread that is shut down while it runs a task would leave them open. */
@@ -113,9 +128,13 @@ public final class ServerSockets extends Sockets {
         void close();
     }
 
-    /** The kind of channel that listens on these event loops. */
-    public Class<? extends ServerChannel> serverType() {
-        return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    /** Creates a channel that can listen on these event loops. It marks the connections of other users with {@link UserRefusal#KEY}. */
+    public ServerChannel newPort() {
+        ServerChannel port = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+        if (users.checks()) {
+            port.pipeline().addFirst(new UserGate(users));
+        }
+        return port;
     }
 
     /**
@@ -145,7 +164,7 @@ public final class ServerSockets extends Sockets {
             throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(eventLoops())
-                .channel(serverType())
+                .channelFactory((ChannelFactory<ServerChannel>) this::newPort)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(

@@ -48,6 +48,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.FileErrors;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.env.LogOutput;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
@@ -62,6 +63,7 @@ import org.ftqueue.ordering.leader.ScheduleRunner;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.Successors;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.tls.Tls;
 
@@ -163,8 +165,10 @@ public final class FtqNode implements AutoCloseable {
         EventLog events = new EventLog(id, exit);
         Optional<Tls> tls = config.tls().map(file -> tls(config.name(), id, file, events));
         tls.ifPresent(own -> own.alsoAcceptAt(clock::correctedTime));
+        LocalUsers users = users(config, id, events);
         DirectoryLock lock = DirectoryLock.take(directory);
-        ServerSockets sockets = ServerSockets.forNode(EVENT_THREADS, "edge").with(tls);
+        ServerSockets sockets =
+                ServerSockets.forNode(EVENT_THREADS, "edge").with(tls).serving(users);
         FtqNode node = null;
         try {
             // Ratis would end the process.
@@ -177,7 +181,7 @@ public final class FtqNode implements AutoCloseable {
                         waiting.accept(line);
                     });
             NodeIdentity identity = found.isEmpty() && startMode == StartMode.JOIN
-                    ? JoinProbes.during(startupCheck::join, self, tls)
+                    ? JoinProbes.during(startupCheck::join, self, sockets)
                     : found.orElseGet(() -> NodeIdentity.founder(config.name(), id, config.nodes()));
             OwnIdentity own = new OwnIdentity(directory, identity, found.isPresent());
             node = new FtqNode(config, self, own, lock, sockets, events, clock);
@@ -193,6 +197,16 @@ public final class FtqNode implements AutoCloseable {
                     ? refusal
                     : new NodeStartException(
                             "node " + id + " cannot start: " + bug.orElseGet(() -> FileErrors.line(e)), e);
+        }
+    }
+
+    private static LocalUsers users(ClusterConfig config, NodeId id, EventLog events) {
+        try {
+            return config.isSecured() || config.users().everybody()
+                    ? LocalUsers.EVERYBODY
+                    : LocalUsers.of("node " + id, config.users().names(), events::warning);
+        } catch (IOException e) {
+            throw new NodeStartException("node " + id + " cannot start: " + e.getMessage(), e);
         }
     }
 
@@ -244,7 +258,7 @@ public final class FtqNode implements AutoCloseable {
                         .clusterId()
                         .or(() -> replica.figures().clusterId())
                         .or(identity::loggedClusterId),
-                sockets.tls(),
+                new PeerSecurity(sockets.tls(), sockets.users()),
                 directory.resolve("raft"),
                 replica,
                 chunks,

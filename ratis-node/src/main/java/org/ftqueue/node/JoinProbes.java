@@ -8,7 +8,6 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.edge.http.ProbeServer;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.observe.Health;
-import org.ftqueue.tls.Tls;
 
 /** Answers on the HTTP port while a node with an empty directory waits for its cluster, so that no supervisor kills it. */
 final class JoinProbes {
@@ -25,11 +24,12 @@ final class JoinProbes {
      *
      * @throws IOException if the port cannot be bound
      */
-    static NodeIdentity during(Supplier<NodeIdentity> join, NodeConfig self, Optional<Tls> tls) throws IOException {
+    static NodeIdentity during(Supplier<NodeIdentity> join, NodeConfig self, ServerSockets sockets) throws IOException {
         if (self.httpPort().isEmpty()) {
             return join.get();
         }
-        try (ProbeServer probes = new ProbeServer(() -> WAITING, () -> "ftqueue_live 1\nftqueue_ready 0\n", tls)) {
+        try (ProbeServer probes = new ProbeServer(
+                () -> WAITING, () -> "ftqueue_live 1\nftqueue_ready 0\n", sockets.tls(), sockets.users())) {
             ServerSockets.Listening port =
                     probes.listen(self.bind(), self.httpPort().getAsInt());
             try (port) {

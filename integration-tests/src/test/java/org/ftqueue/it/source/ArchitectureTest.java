@@ -427,7 +427,7 @@ class ArchitectureTest {
                 .and()
                 .doNotHaveSimpleName("GrpcServer")
                 .and()
-                .haveNameNotMatching(".*\\.(GrpcPort|GrpcServerTls|GrpcClientTls|HttpCodec)(\\$.*)?")
+                .haveNameNotMatching(".*\\.(GrpcPort|GrpcCallers|GrpcClientTls|HttpCodec)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.netty..", "org.apache.ratis.thirdparty.io.netty.."));

@@ -20,6 +20,7 @@ import org.ftqueue.config.SqsConfig;
 import org.ftqueue.edge.sqs.GatewayCallers;
 import org.ftqueue.edge.sqs.SqsServer;
 import org.ftqueue.edge.sqs.action.SqsActions;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.ClassArchive;
 import org.ftqueue.it.process.Python;
@@ -83,7 +84,7 @@ final class FrameworkPrograms implements AutoCloseable {
 
     /** Starts the applications, and waits until each is in the middle of a job. */
     void start() throws IOException {
-        server.listen(Optional.empty(), gateway.getHost(), gateway.getPort());
+        server.listen(Optional.empty(), LocalUsers.EVERYBODY, gateway.getHost(), gateway.getPort());
         startGo();
         startRails();
         startSymfony();

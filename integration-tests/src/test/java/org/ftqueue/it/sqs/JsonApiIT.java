@@ -38,6 +38,7 @@ import org.ftqueue.edge.sqs.SqsServer;
 import org.ftqueue.edge.sqs.action.SqsActions;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.it.Scenario;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.Json;
@@ -264,7 +265,7 @@ class JsonApiIT {
         };
         URI endpoint = SqsPrograms.freeEndpoint();
         SqsServer server = SCENARIO.opening(new SqsServer(SqsConfig.DEFAULT, counting, SqsActions::answer, 10));
-        server.listen(Optional.empty(), endpoint.getHost(), endpoint.getPort());
+        server.listen(Optional.empty(), LocalUsers.EVERYBODY, endpoint.getHost(), endpoint.getPort());
         JsonCaller gateway = new JsonCaller(HTTP, endpoint);
         List<String> ids = gateway.post(jobs, many(2), KEY, "k").ids();
         var atNode = api.send("GET", jobs + "/" + ids.get(0) + "?wait=60s", new byte[0]);

@@ -86,6 +86,11 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     }
 
     @Override
+    public Optional<UserRefusal> userRefusal() {
+        return Optional.ofNullable(channel.attr(UserRefusal.KEY).get());
+    }
+
+    @Override
     public void identified() {
         identified(channel);
     }
@@ -194,6 +199,11 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
+        Optional<UserRefusal> refusal = userRefusal();
+        if (refusal.isPresent() && !handler.refusesByRequest()) {
+            refuse(caller, refusal.get().announce());
+            return;
+        }
         active = true;
         handler.opened(this);
     }

@@ -41,6 +41,11 @@ public interface Connection {
     /** Who that is, as far as its certificate proves it. */
     Caller caller();
 
+    /** Returns the verdict if the server does not serve the caller's user of the operating system. */
+    default Optional<UserRefusal> userRefusal() {
+        return Optional.empty();
+    }
+
     /** To be called when a caller without a certificate has shown a good access key: only few others are let in at a time. */
     void identified();
 
@@ -58,6 +63,11 @@ public interface Connection {
          * access key.
          */
         default boolean takesKeys() {
+            return false;
+        }
+
+        /** Whether a connection with a {@link Connection#userRefusal} is opened, since this handler refuses each request itself. */
+        default boolean refusesByRequest() {
             return false;
         }
 

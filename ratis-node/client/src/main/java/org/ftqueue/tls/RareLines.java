@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Passes on each line once in ten minutes, and a hundred in all: strangers decide how often there is something to say. */
-final class RareLines implements Consumer<String> {
+public final class RareLines implements Consumer<String> {
     private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final int MOST = 100;
 
@@ -14,7 +14,7 @@ final class RareLines implements Consumer<String> {
     private final Set<String> said = new HashSet<>();
     private long since = System.nanoTime();
 
-    RareLines(Consumer<String> log) {
+    public RareLines(Consumer<String> log) {
         this.log = log;
     }
 

@@ -160,7 +160,9 @@ final class BinaryConnection implements Connection.Handler {
     public void refused(Connection caller, String why) {
         connection = caller;
         // Without TLS it may be a program of the first release, which knows this reason.
-        goodbye(caller.caller().equals(Caller.PLAIN) ? Reason.UNSUPPORTED_VERSION : Reason.ACCESS_DENIED, why);
+        boolean lacksTls =
+                caller.caller().equals(Caller.PLAIN) && caller.userRefusal().isEmpty();
+        goodbye(lacksTls ? Reason.UNSUPPORTED_VERSION : Reason.ACCESS_DENIED, why);
     }
 
     @Override

@@ -9,15 +9,17 @@ import io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.ProtocolNegotiationEvent;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.AsciiString;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.env.SecuredPort;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.env.UserRefusal;
 import org.ftqueue.tls.Caller;
 
 /**
- * Lets gRPC begin on a connection to a port with TLS when it is known who calls. One that is not let in gets gRPC as well, since
+ * Lets gRPC begin on a connection when it is known who calls. One that is not let in gets gRPC as well, since
  * only so can it be told: {@link CallerCheck} refuses its calls.
  */
 final class GrpcPort implements InternalProtocolNegotiator.ProtocolNegotiator {
@@ -34,12 +36,12 @@ final class GrpcPort implements InternalProtocolNegotiator.ProtocolNegotiator {
 
     @Override
     public AsciiString scheme() {
-        return AsciiString.of("https");
+        return AsciiString.of(sockets.tls().isPresent() ? "https" : "http");
     }
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler connection) {
-        return new Negotiation(sockets, connection);
+        return sockets.tls().isPresent() ? new Negotiation(sockets, connection) : new Plain(connection);
     }
 
     @Override
@@ -83,24 +85,57 @@ final class GrpcPort implements InternalProtocolNegotiator.ProtocolNegotiator {
                     identified(context.channel());
                 });
             }
-            begin(context, known);
+            admit(context, connection, known);
         }
 
         @Override
         protected void refused(ChannelHandlerContext context, String why) {
-            begin(context, Attributes.newBuilder().set(CallerCheck.REFUSAL, why));
-            context.executor().schedule(() -> context.channel().close(), REFUSED_SECONDS, TimeUnit.SECONDS);
+            refuse(context, connection, why);
+        }
+    }
+
+    /** Waits for gRPC's signal that it could begin. */
+    private static final class Plain extends ChannelInboundHandlerAdapter {
+        private final GrpcHttp2ConnectionHandler connection;
+
+        Plain(GrpcHttp2ConnectionHandler connection) {
+            this.connection = connection;
         }
 
-        private void begin(ChannelHandlerContext context, Attributes.Builder known) {
-            Attributes attributes = known.set(
-                            Grpc.TRANSPORT_ATTR_REMOTE_ADDR, context.channel().remoteAddress())
-                    .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, context.channel().localAddress())
-                    .build();
-            context.pipeline().replace(this, null, InternalProtocolNegotiators.grpcNegotiationHandler(connection));
-            context.pipeline()
-                    .fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(
-                            InternalProtocolNegotiationEvent.getDefault(), attributes));
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof ProtocolNegotiationEvent) {
+                admit(context, connection, Attributes.newBuilder());
+            }
         }
+    }
+
+    /** Lets the caller in, unless its user is not served. */
+    private static void admit(
+            ChannelHandlerContext context, GrpcHttp2ConnectionHandler connection, Attributes.Builder known) {
+        UserRefusal refusal = context.channel().attr(UserRefusal.KEY).get();
+        if (refusal == null) {
+            begin(context, connection, known);
+        } else {
+            refuse(context, connection, refusal.announce());
+        }
+    }
+
+    private static void refuse(ChannelHandlerContext context, GrpcHttp2ConnectionHandler connection, String why) {
+        begin(context, connection, Attributes.newBuilder().set(CallerCheck.REFUSAL, why));
+        context.executor().schedule(() -> context.channel().close(), REFUSED_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static void begin(
+            ChannelHandlerContext context, GrpcHttp2ConnectionHandler connection, Attributes.Builder known) {
+        Attributes attributes = known.set(
+                        Grpc.TRANSPORT_ATTR_REMOTE_ADDR, context.channel().remoteAddress())
+                .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, context.channel().localAddress())
+                .build();
+        context.pipeline()
+                .replace(context.handler(), null, InternalProtocolNegotiators.grpcNegotiationHandler(connection));
+        context.pipeline()
+                .fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(
+                        InternalProtocolNegotiationEvent.getDefault(), attributes));
     }
 }

@@ -84,7 +84,7 @@ public final class GrpcServer implements Listener {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(host, port))
                 .bossEventLoopGroup(sockets.eventLoops())
                 .workerEventLoopGroup(sockets.eventLoops())
-                .channelType(sockets.serverType())
+                .channelFactory(sockets::newPort)
                 .withOption(ChannelOption.SO_BACKLOG, ServerSockets.BACKLOG)
                 // Nothing behind this server blocks, so no other thread is needed.
                 .directExecutor()
@@ -104,7 +104,7 @@ public final class GrpcServer implements Listener {
                 .addService(MessageGuard.before(new WorkService(calls, ends)))
                 .addService(MessageGuard.before(chat))
                 .addService(MessageGuard.before(ProtoReflectionServiceV1.newInstance()));
-        if (sockets.tls().isPresent()) {
+        if (sockets.tls().isPresent() || sockets.users().checks()) {
             builder.protocolNegotiator(new GrpcPort(sockets)).intercept(new CallerCheck());
         }
         server = builder.build();

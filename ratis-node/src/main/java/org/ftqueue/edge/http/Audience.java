@@ -35,6 +35,11 @@ public enum Audience {
         return Optional.ofNullable(PATHS.get(path));
     }
 
+    /** Returns whether a path also answers the users of the machine whom a node without TLS does not serve. */
+    static boolean isHealthCheck(String path) {
+        return PATHS.get(path) == HEALTH;
+    }
+
     /** Returns all paths of the port. */
     public static Map<String, Audience> all() {
         return PATHS;

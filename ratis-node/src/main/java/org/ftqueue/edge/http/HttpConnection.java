@@ -15,6 +15,9 @@ final class HttpConnection implements Connection.Handler {
     /** A large body waits so long for its turn. */
     private static final long TURN_WAIT_MILLIS = 5_000;
 
+    /** The owner of the connections of all users who are not served, so that these evict each other. No identity has this name. */
+    private static final String OTHER_USERS = " other users";
+
     private final HttpConnections all;
     private final HttpLimits limits;
     private final HttpConnections.Responder responder;
@@ -52,6 +55,12 @@ final class HttpConnection implements Connection.Handler {
     /** The responder checks callers without a certificate. */
     @Override
     public boolean takesKeys() {
+        return true;
+    }
+
+    /** A health check is served to every user, and the form of a refusal depends on the request. */
+    @Override
+    public boolean refusesByRequest() {
         return true;
     }
 
@@ -113,7 +122,7 @@ final class HttpConnection implements Connection.Handler {
 
     /** See {@link HttpConnections.Responder#owner}. */
     String owner() {
-        return responder.owner();
+        return connection.userRefusal().isPresent() ? OTHER_USERS : responder.owner();
     }
 
     /** Whether a page is made for it. */
@@ -129,7 +138,11 @@ final class HttpConnection implements Connection.Handler {
     private void work() {
         while (takesRequest()) {
             HttpCodec.Step step = codec.next();
-            if (step instanceof HttpCodec.Complete complete) {
+            Optional<HttpRequest> head =
+                    step instanceof HttpCodec.Complete whole ? Optional.of(whole.request()) : codec.head();
+            if (head.filter(this::isRefused).isPresent()) {
+                refuse(Page.FORBIDDEN, connection.userRefusal().orElseThrow().announce(), head);
+            } else if (step instanceof HttpCodec.Complete complete) {
                 answer(complete.request());
             } else if (step instanceof HttpCodec.Refused refusal) {
                 refuse(refusal.status(), refusal.why());
@@ -154,6 +167,10 @@ final class HttpConnection implements Connection.Handler {
                 takesRequest()
                         ? turn.filter(BodyTurns.Turn::isWaiting).isEmpty()
                         : codec.heldBytes() == 0 && !inputEnded);
+    }
+
+    private boolean isRefused(HttpRequest request) {
+        return connection.userRefusal().isPresent() && !all.servesEveryUser(request);
     }
 
     private void paceLargeBody() {
@@ -211,10 +228,14 @@ final class HttpConnection implements Connection.Handler {
     }
 
     private void refuse(int status, String why) {
+        refuse(status, why, codec.head());
+    }
+
+    private void refuse(int status, String why, Optional<HttpRequest> head) {
         if (closing) {
             return;
         }
-        HttpResponse refusal = responder.refusal(status, why, codec.head());
+        HttpResponse refusal = responder.refusal(status, why, head);
         finishing = true;
         dropInput();
         send(refusal, false);

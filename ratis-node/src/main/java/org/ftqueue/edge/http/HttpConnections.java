@@ -1,5 +1,6 @@
 package org.ftqueue.edge.http;
 
+import java.util.function.Predicate;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -47,6 +48,7 @@ public final class HttpConnections {
     private final HttpLimits limits;
     private final Supplier<Responder> responders;
     private final BodyTurns turns;
+    private final Predicate<String> healthChecks;
 
     /** Ordered by when they last sent something, oldest first. */
     private final Set<HttpConnection> open = new LinkedHashSet<>();
@@ -57,6 +59,12 @@ public final class HttpConnections {
 
     /** Creates the set for a port with these limits; {@code responders} is asked once for each connection. */
     public HttpConnections(HttpLimits limits, Supplier<Responder> responders) {
+        this(limits, responders, path -> false);
+    }
+
+    /** As above; every user of the machine may ask for the paths that {@code healthChecks} accepts. */
+    HttpConnections(HttpLimits limits, Supplier<Responder> responders, Predicate<String> healthChecks) {
+        this.healthChecks = healthChecks;
         this.limits = limits;
         this.responders = responders;
         this.turns = new BodyTurns(limits::pacedBytes);
@@ -65,6 +73,11 @@ public final class HttpConnections {
     /** Returns the handler for a connection that was just accepted. */
     public Connection.Handler accept() {
         return new HttpConnection(this, limits, turns, responders.get());
+    }
+
+    /** Returns whether the request is answered also for a user of the machine who is not served. */
+    boolean servesEveryUser(HttpRequest request) {
+        return healthChecks.test(request.path());
     }
 
     /** Notes that a connection is new or has sent something. Beyond the limit, evicts another. */

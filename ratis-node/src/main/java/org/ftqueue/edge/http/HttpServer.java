@@ -1,6 +1,7 @@
 package org.ftqueue.edge.http;
 
 import java.io.IOException;
+
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,13 +26,15 @@ public final class HttpServer implements Listener {
      */
     static final HttpLimits LIMITS = new HttpLimits(64, ItemPages.MOST_BYTES, 120_000);
 
+    
+
     private static final int THREADS = 2;
 
     private final Pages pages;
     private final Figures figures;
     private final ConsoleAccess access;
     private final AtomicInteger threads = new AtomicInteger();
-    private final HttpConnections connections = new HttpConnections(LIMITS, () -> this::respond);
+    private final HttpConnections connections = new HttpConnections(LIMITS, () -> this::respond, Audience::isHealthCheck);
 
     private ExecutorService makers;
     private ServerSockets sockets;
@@ -65,7 +68,7 @@ public final class HttpServer implements Listener {
     @Override
     public void listen(ServerSockets shared, String host, int port) throws IOException {
         makers = Executors.newFixedThreadPool(THREADS, this::thread);
-        sockets = ServerSockets.portable(1, "http-io").with(shared.tls());
+        sockets = ServerSockets.portable(1, "http-io").with(shared.tls()).serving(shared.users());
         listening = sockets.listenToEveryone(host, port, connections::accept);
     }
 

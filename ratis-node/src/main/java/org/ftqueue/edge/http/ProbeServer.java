@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.observe.Health.Check;
 import org.ftqueue.tls.Tls;
@@ -16,16 +17,18 @@ public final class ProbeServer implements AutoCloseable {
     private final ServerSockets sockets;
     private final HttpConnections connections = new HttpConnections(
             HttpServer.LIMITS,
-            () -> (request, connection, answer) -> answer.accept(page(request).response()));
+            () -> (request, connection, answer) -> answer.accept(page(request).response()),
+            Audience::isHealthCheck);
 
     /**
      * Creates a server that does not listen yet. Both suppliers are called on its I/O thread, and must not block.
      *
      * @param metrics in the text format of Prometheus
      * @param tls     empty for plain HTTP. With TLS, the metrics are only for a caller with an access key
+     * @param users   who may read the metrics without TLS
      */
-    public ProbeServer(Supplier<List<Check>> ready, Supplier<String> metrics, Optional<Tls> tls) {
-        this.sockets = ServerSockets.portable(1, "http-io").with(tls);
+    public ProbeServer(Supplier<List<Check>> ready, Supplier<String> metrics, Optional<Tls> tls, LocalUsers users) {
+        this.sockets = ServerSockets.portable(1, "http-io").with(tls).serving(users);
         this.needsKey = tls.isPresent();
         this.ready = ready;
         this.metrics = metrics;

@@ -55,8 +55,9 @@ record SqsPort(
                 if (head.filter(JobRequest::isOne).isPresent()) {
                     return JsonError.ofPort(status, why).response(true);
                 }
-                SqsError error = Stream.of(SqsError.REQUEST_TIMEOUT, SqsError.SERVICE_UNAVAILABLE)
-                        .filter(retryable -> retryable.status() == status)
+                SqsError error = Stream.of(
+                                SqsError.REQUEST_TIMEOUT, SqsError.SERVICE_UNAVAILABLE, SqsError.ACCESS_DENIED)
+                        .filter(known -> known.status() == status)
                         .findFirst()
                         .orElse(SqsError.INVALID_PARAMETER);
                 return failure(

@@ -17,6 +17,7 @@ import org.ftqueue.edge.sqs.action.SqsBackend;
 import org.ftqueue.edge.sqs.action.SqsRequest;
 import org.ftqueue.env.BufferLimit;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.env.ServerSockets;
@@ -73,12 +74,12 @@ public final class SqsServer implements Listener {
 
     @Override
     public void listen(ServerSockets shared, String host, int port) throws IOException {
-        listen(shared.tls(), host, port);
+        listen(shared.tls(), shared.users(), host, port);
     }
 
     /** As {@link #listen(ServerSockets, String, int)}, outside a node. */
-    public void listen(Optional<Tls> tls, String host, int port) throws IOException {
-        ServerSockets sockets = ServerSockets.forNode(1, "sqs").with(tls);
+    public void listen(Optional<Tls> tls, LocalUsers users, String host, int port) throws IOException {
+        ServerSockets sockets = ServerSockets.forNode(1, "sqs").with(tls).serving(users);
         ClientPool clients = new ClientPool(callers, sockets.nextThread());
         List<String> ownHosts = List.of(host, config.url().orElse(host).replaceFirst("^.*//", ""));
         SqsPort shared = new SqsPort(

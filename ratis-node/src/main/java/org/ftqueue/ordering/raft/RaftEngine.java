@@ -65,7 +65,6 @@ import org.ftqueue.ordering.raft.rpc.RoundTrips;
 import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.ordering.space.MajoritySpace;
-import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.LogEnd;
 
 /**
@@ -137,7 +136,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
      *
      * @param clusterId  of the cluster that this node belongs to, once that is certain; any thread
      * @param signature  the same, or what the log says before it is certain; any thread
-     * @param tls        how nodes talk to each other; empty for without
+     * @param security   how nodes talk to each other, and who may call
      * @param directory  holds the log and the snapshots
      * @param chunks     of the state machine; the engine opens and closes them
      * @param clock      the engine keeps it right
@@ -151,7 +150,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
             RaftMember raftMember,
             Supplier<Optional<UUID>> clusterId,
             Supplier<Optional<UUID>> signature,
-            Optional<Tls> tls,
+            PeerSecurity security,
             Path directory,
             ReplicatedStateMachine stateMachine,
             ChunkStore chunks,
@@ -206,7 +205,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         RaftPeerId ownId = RaftPeers.id(raftMember.node(), raftMember.incarnation());
         this.submission = new EntrySubmission(ownClient, ownId, group.getGroupId(), new Failures());
         Parameters parameters = new RecipientCheck(ownId, clusterId, signature, events).parameters();
-        new PeerSecurity(tls).addTo(parameters);
+        security.addTo(parameters);
         roundTrips.addTo(parameters);
         this.progress = new ProgressWatch(raftMember.node(), clock, events);
         this.diskWatch = new DiskWatch(disk, progress, clock, events);

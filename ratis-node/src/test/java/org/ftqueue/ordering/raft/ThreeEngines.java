@@ -33,6 +33,7 @@ import org.ftqueue.ordering.raft.disk.CrashLeftover;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
+import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.statemachine.Replica;
 
 /** Three engines of one group in this JVM, each with its own replica, log and metrics; nothing is in front of them. */
@@ -96,7 +97,7 @@ final class ThreeEngines implements AutoCloseable {
                         new RaftMember(id, 1, GROUP, founders),
                         Optional::empty,
                         Optional::empty,
-                        Optional.empty(),
+                        new PeerSecurity(Optional.empty()),
                         directory.resolve("raft"),
                         new Replica(Runnable::run, () -> 0, chunks),
                         chunks,

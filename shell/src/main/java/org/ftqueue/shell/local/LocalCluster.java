@@ -229,7 +229,14 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
         Optional<TlsConfig> moving = tls.map(one -> new TlsConfig(
                 one.files().withPaths(path -> path.startsWith(root()) ? root().relativize(path) : path), one.mode()));
         ClusterConfig changed = new ClusterConfig(
-                config.name(), directory.relativeData(), nodes, moving, config.sqs(), config.raft(), config.limits());
+                config.name(),
+                directory.relativeData(),
+                nodes,
+                moving,
+                config.sqs(),
+                config.raft(),
+                config.limits(),
+                config.users());
         byte[] text = ClusterConfigFile.write(changed).getBytes(StandardCharsets.UTF_8);
         DurableFiles.replace(
                 directory.root().resolve("cluster.yaml.new"), directory.clusterFile(), out -> out.write(text));

@@ -74,7 +74,7 @@ public final class GrpcRpc implements RpcType {
 
         private NettyServerBuilder customize(NettyServerBuilder port) {
             if (security.isStrict()) {
-                port.protocolNegotiator(new GrpcServerTls(security));
+                port.protocolNegotiator(new GrpcCallers(security));
             }
             return port.addService(GrpcLine.service(added)).intercept(new GrpcCallCheck(self));
         }

@@ -13,13 +13,16 @@ import java.nio.channels.SocketChannel;
 import java.security.cert.CertificateException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.env.TlsStreams;
+import org.ftqueue.env.UserRefusal;
 import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.tls.Tls;
@@ -37,6 +40,7 @@ public final class PeerSecurity {
     private static final String KEY = "ftq.security";
 
     private final Optional<Tls> tls;
+    private final LocalUsers users;
 
     /** Of the connections over TLS. Sockets do not tell when they close, so those are removed when the next one comes. */
     private final Map<Admission.Ticket, BooleanSupplier> tickets = new ConcurrentHashMap<>();
@@ -71,8 +75,14 @@ public final class PeerSecurity {
     /** An open connection to another node. */
     record Link(SocketChannel channel, Frames frames, boolean secured) {}
 
+    /** Creates one that takes plain connections from every user. */
     public PeerSecurity(Optional<Tls> tls) {
+        this(tls, LocalUsers.EVERYBODY);
+    }
+
+    public PeerSecurity(Optional<Tls> tls, LocalUsers users) {
         this.tls = tls;
+        this.users = users;
     }
 
     /** For a Raft server that talks to the others in this way. */
@@ -85,9 +95,13 @@ public final class PeerSecurity {
                 .orElseGet(() -> new PeerSecurity(Optional.empty()));
     }
 
-    /** Whether a caller has to prove who it is. */
+    /** Whether callers are checked, by certificate or by user. A new connection then takes milliseconds. */
     boolean isStrict() {
-        return tls.isPresent();
+        return tls.isPresent() || users.checks();
+    }
+
+    LocalUsers users() {
+        return users;
     }
 
     Optional<Tls> tls() {
@@ -103,7 +117,7 @@ public final class PeerSecurity {
      */
     Admitted admit(Socket caller) throws IOException {
         if (tls.isEmpty()) {
-            return new Admitted(new Frames(caller), Optional.empty());
+            return plain(caller, new Frames(caller));
         }
         int first = caller.getInputStream().read();
         if (first < 0) {
@@ -118,7 +132,21 @@ public final class PeerSecurity {
         if (!tls.get().isOptional()) {
             throw refusal(caller, plain, NO_TLS);
         }
-        return new Admitted(plain, Optional.empty());
+        return plain(caller, plain);
+    }
+
+    private Admitted plain(Socket caller, Frames frames) throws IOException {
+        Optional<UserRefusal> refusal;
+        try {
+            refusal = users.check(caller.getLocalSocketAddress(), caller.getRemoteSocketAddress())
+                    .join();
+        } catch (CompletionException e) {
+            throw new IOException("the caller's user cannot be checked", e);
+        }
+        if (refusal.isPresent()) {
+            throw tell(frames, refusal.get().announce());
+        }
+        return new Admitted(frames, Optional.empty());
     }
 
     private Admitted secured(Socket caller, ByteArrayInputStream read) throws IOException {
@@ -169,6 +197,10 @@ public final class PeerSecurity {
 
     private IOException refusal(Socket caller, Frames frames, String why) throws IOException {
         tls.orElseThrow().report(caller.getRemoteSocketAddress(), why);
+        return tell(frames, why);
+    }
+
+    private static IOException tell(Frames frames, String why) throws IOException {
         frames.write(Frames.NOT_ADMITTED, why);
         // Closed at once it would take the answer with it, because the call was not read.
         frames.read();
@@ -226,7 +258,8 @@ public final class PeerSecurity {
 
     /** The node at the other end does not admit this one. */
     void notAdmitted(String address, String why) {
-        tls.ifPresent(here -> here.report("node at " + address + " does not admit this node: " + why));
+        String line = "node at " + address + " does not admit this node: " + why;
+        tls.ifPresentOrElse(here -> here.report(line), () -> users.report(line));
     }
 
     /** Whether this side ended it, because it took too long or is not needed any more. */

@@ -27,7 +27,7 @@ import org.ftqueue.env.IoTimeout;
 
 /**
  * Where the other nodes call. Each connection has a thread that reads; what was appended is acknowledged by the thread that
- * learns that it is on the disk. Without TLS, whoever reaches this port is
+ * learns that it is on the disk. Without TLS, each caller whose user is served is
  * trusted, within bounds of memory and threads.
  */
 final class PeerServer {

@@ -13,7 +13,9 @@ import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
+import org.ftqueue.config.AllowedUsers;
 import org.ftqueue.config.Overrides;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.offline.Restore;
 import org.ftqueue.shell.command.backup.PauseOption;
@@ -26,6 +28,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.AllowUserOption;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.SetOption;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -45,7 +48,7 @@ import picocli.CommandLine.Option;
             "Returns when a leader serves and the nodes have caught up. The cluster becomes the current one:",
             "later commands use it by default, except in other shells that are already open.",
             "Without --dir, it reuses the cluster in your state directory.",
-            "--transport and --set are saved in DIR/cluster.yaml; to change them, stop the nodes first.",
+            "--transport, --allow-user and --set are saved in DIR/cluster.yaml; to change them, stop the nodes first.",
             "Prints the addresses of the web console and of the SQS endpoint on standard error."
         },
         footer = {
@@ -91,6 +94,9 @@ final class LocalStart extends ShellCommand {
     private SetOption set;
 
     @Mixin
+    private AllowUserOption allowed;
+
+    @Mixin
     private TemporaryOption temporary;
 
     @Override
@@ -123,6 +129,9 @@ final class LocalStart extends ShellCommand {
                         .remark(node.id() + " is still catching up, so its counts of queues and items are incomplete"));
         ReportedTransport.remark(view, shell);
         StandingFaults.remark(cluster, shell);
+        if (!cluster.hasTls() && !LocalUsers.canCheck()) {
+            shell.output().remark("ftq: " + LocalUsers.UNCHECKED);
+        }
         // The default directory holds the usual cluster, wherever its state came from.
         if (backup == null || path.equals(shell.environment().state().defaultCluster())) {
             new ClusterSwitch(shell).started(cluster.root());
@@ -147,6 +156,10 @@ final class LocalStart extends ShellCommand {
                 throw Failure.usage("--transport is frames or grpc, not '" + transport + "'");
             }
             flags.add("raft.throughGrpc=" + grpc);
+        }
+        AllowedUsers users = allowed.users(false);
+        if (!users.names().isEmpty()) {
+            flags.add("allowUsers=" + users);
         }
         return new LocalSettings(flags.stream().filter(wanted).toList());
     }

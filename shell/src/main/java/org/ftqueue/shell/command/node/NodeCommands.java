@@ -13,6 +13,7 @@ import org.ftqueue.shell.command.install.InstalledStart;
 import org.ftqueue.shell.command.install.NodeInstall;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.AllowUserOption;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Foreground;
 import org.ftqueue.shell.invocation.Invocation;
@@ -69,8 +70,11 @@ public final class NodeCommands extends CommandGroup {
         @Option(
                 names = "--insecure",
                 description =
-                        "Allow listening on non-loopback addresses without TLS (tls.certificate in the configuration).")
+                        "Without TLS (tls.certificate in the configuration), serve every caller, and allow listening beyond loopback.")
         private boolean insecure;
+
+        @Mixin
+        private AllowUserOption allowed;
 
         @Option(
                 names = "--links",
@@ -85,7 +89,7 @@ public final class NodeCommands extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
             NodeId nodeId = Invocation.checked(() -> NodeId.parse(id));
-            ClusterConfig config = overrides.read(file, shell).config();
+            ClusterConfig config = overrides.read(file, shell).config().allowing(allowed.users(insecure));
             NodeConfig self = SetOption.requireNode(config, nodeId, file);
             if (!config.isSecured()) {
                 Foreground.requireLoopback(

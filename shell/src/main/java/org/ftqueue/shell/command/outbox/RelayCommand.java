@@ -7,6 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ProbeServer;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.ExitCode;
@@ -75,7 +76,8 @@ final class RelayCommand extends ShellCommand {
             clients.usesSession(client);
             try (OutboxRelay relay = new OutboxRelay(database, client);
                     RelayMonitor monitor = new RelayMonitor(relay, client);
-                    ProbeServer probes = new ProbeServer(monitor::checks, monitor::metrics, Optional.empty())) {
+                    ProbeServer probes = new ProbeServer(
+                            monitor::checks, monitor::metrics, Optional.empty(), LocalUsers.EVERYBODY)) {
                 if (address.isPresent()) {
                     listen(probes, address.get());
                     monitor.start();

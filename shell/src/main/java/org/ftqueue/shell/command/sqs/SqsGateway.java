@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.ftqueue.api.HostAndPort;
+import org.ftqueue.config.AllowedUsers;
 import org.ftqueue.config.SqsConfig;
 import org.ftqueue.edge.sqs.GatewayCallers;
 import org.ftqueue.edge.sqs.SqsServer;
 import org.ftqueue.edge.sqs.action.SqsActions;
+import org.ftqueue.env.LocalUsers;
 import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.AllowUserOption;
 import org.ftqueue.shell.invocation.Foreground;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -18,6 +21,7 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -25,7 +29,7 @@ import picocli.CommandLine.Option;
         description = {
             "Serve SQS and the JSON API on this machine, and pass each request to a node that works.",
             "An SDK knows one address only; the gateway knows all nodes, and leaves one that is dead or hangs.",
-            "Every caller has the rights of the gateway's certificate or access key.",
+            "It serves your own user and root. Every caller has the rights of its certificate or access key.",
             "Prints its endpoint when it listens. SIGTERM or Ctrl-C stops it after the requests in progress."
         },
         footer = {
@@ -55,8 +59,11 @@ final class SqsGateway extends ShellCommand {
             description = "Beginning of queue URLs (default: that of the request).")
     private @Nullable String url;
 
-    @Option(names = "--insecure", description = "Listen beyond this machine, without TLS and without checking callers.")
+    @Option(names = "--insecure", description = "Serve every caller, and allow listening beyond this machine.")
     private boolean insecure;
+
+    @Mixin
+    private AllowUserOption allowed = new AllowUserOption();
 
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
@@ -67,11 +74,12 @@ final class SqsGateway extends ShellCommand {
         if (shell.options().only().isPresent()) {
             throw Failure.usage("a gateway uses all nodes; leave out --only");
         }
+        LocalUsers users = users(shell);
         GatewayCallers callers = new GatewayCallers(
                 Clients.options(shell.raftCluster("'sqs gateway'").nodes(), shell.deadline()));
         SqsServer server = new SqsServer(config, callers, SqsActions::answer, MAX_CONNECTIONS);
         try {
-            server.listen(Optional.empty(), address.host(), address.port());
+            server.listen(Optional.empty(), users, address.host(), address.port());
             CountDownLatch stopped = new CountDownLatch(1);
             return Foreground.run(
                     () -> {
@@ -89,6 +97,17 @@ final class SqsGateway extends ShellCommand {
             throw Failure.configuration(e.getMessage() + "; choose another address with --listen");
         } finally {
             server.close();
+        }
+    }
+
+    private LocalUsers users(Invocation shell) {
+        AllowedUsers users = allowed.users(insecure);
+        try {
+            return users.everybody()
+                    ? LocalUsers.EVERYBODY
+                    : LocalUsers.of("the gateway", users.names(), shell.output()::remark);
+        } catch (IOException e) {
+            throw Failure.configuration("the gateway cannot start: " + e.getMessage());
         }
     }
 

@@ -3,6 +3,9 @@ package org.ftqueue.ordering.raft.rpc;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.cert.CertificateException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +27,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNames
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
+import org.ftqueue.env.UserRefusal;
 import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.Tls;
 
@@ -31,18 +35,18 @@ import org.ftqueue.tls.Tls;
  * Finds out who has called the Raft port before gRPC begins on the connection. A caller that is not admitted gets gRPC too, so that
  * {@link GrpcCallCheck} can tell it why. Thread-safe; each connection is handled on its event loop.
  */
-final class GrpcServerTls implements InternalProtocolNegotiator.ProtocolNegotiator {
+final class GrpcCallers implements InternalProtocolNegotiator.ProtocolNegotiator {
     /** From a refusal until its connection is closed. The caller then connects again, perhaps with a new certificate. */
     private static final long REFUSED_MILLIS = 500;
 
     private final PeerSecurity security;
-    private final Tls tls;
+    private final Optional<Tls> tls;
     private final Newcomers newcomers = new Newcomers();
 
-    /** @param security of a node that has a certificate */
-    GrpcServerTls(PeerSecurity security) {
+    /** @param security of a node that checks its callers */
+    GrpcCallers(PeerSecurity security) {
         this.security = security;
-        this.tls = security.tls().orElseThrow();
+        this.tls = security.tls();
     }
 
     @Override
@@ -73,6 +77,9 @@ final class GrpcServerTls implements InternalProtocolNegotiator.ProtocolNegotiat
         private final GrpcHttp2ConnectionHandler grpc;
         private final Future<?> deadline;
 
+        /** What a caller without TLS has sent while its user is checked; empty at other times. */
+        private final List<ByteBuf> held = new ArrayList<>();
+
         Negotiation(Channel channel, GrpcHttp2ConnectionHandler grpc) {
             this.channel = channel;
             this.grpc = grpc;
@@ -87,19 +94,53 @@ final class GrpcServerTls implements InternalProtocolNegotiator.ProtocolNegotiat
                 bytes.release();
                 return;
             }
-            if (Tls.isHandshake(bytes.getUnsignedByte(bytes.readerIndex()))) {
-                SSLEngine engine = tls.serverEngine(true);
+            if (!held.isEmpty()) {
+                held.add(bytes);
+                return;
+            }
+            if (tls.isPresent() && Tls.isHandshake(bytes.getUnsignedByte(bytes.readerIndex()))) {
+                SSLEngine engine = tls.get().serverEngine(true);
                 SSLParameters parameters = engine.getSSLParameters();
                 parameters.setApplicationProtocols(new String[] {ApplicationProtocolNames.HTTP_2});
                 engine.setSSLParameters(parameters);
                 channel.pipeline().addFirst(new SslHandler(engine));
-            } else if (tls.isOptional()) {
-                endProof();
-                beginGrpc(Attributes.newBuilder());
+            } else if (tls.map(Tls::isOptional).orElse(true)) {
+                checkUser(bytes);
+                return;
             } else {
                 refuse(PeerSecurity.NO_TLS);
             }
             channel.pipeline().fireChannelRead(bytes);
+        }
+
+        /** Reads no more until the verdict, except what the system has buffered of a caller that hangs up. */
+        private void checkUser(ByteBuf first) {
+            held.add(first);
+            channel.config().setAutoRead(false);
+            Future<?> unused = security.users()
+                    .check(channel.localAddress(), channel.remoteAddress())
+                    .whenCompleteAsync(
+                            (verdict, failure) -> {
+                                if (failure == null && channel.isOpen()) {
+                                    beginPlain(verdict);
+                                } else {
+                                    held.forEach(ByteBuf::release);
+                                    close();
+                                }
+                            },
+                            channel.eventLoop());
+        }
+
+        private void beginPlain(Optional<UserRefusal> verdict) {
+            if (verdict.isPresent()) {
+                tell(verdict.get().announce());
+            } else {
+                endProof();
+                beginGrpc(Attributes.newBuilder());
+            }
+            held.forEach(channel.pipeline()::fireChannelRead);
+            channel.pipeline().fireChannelReadComplete();
+            channel.config().setAutoRead(true);
         }
 
         /** Drops all other events, among them gRPC's signal to begin. */
@@ -116,7 +157,7 @@ final class GrpcServerTls implements InternalProtocolNegotiator.ProtocolNegotiat
 
         private void admit(SSLSession session) {
             try {
-                Admission.Ticket ticket = tls.admission().atRaftPort(session, this::close);
+                Admission.Ticket ticket = tls.orElseThrow().admission().atRaftPort(session, this::close);
                 Future<?> unused = channel.closeFuture().addListener(closed -> ticket.close());
                 endProof();
                 beginGrpc(Attributes.newBuilder()
@@ -127,7 +168,11 @@ final class GrpcServerTls implements InternalProtocolNegotiator.ProtocolNegotiat
         }
 
         private void refuse(String why) {
-            tls.report(channel.remoteAddress(), why);
+            tls.orElseThrow().report(channel.remoteAddress(), why);
+            tell(why);
+        }
+
+        private void tell(String why) {
             CompletableFuture<Void> told = new CompletableFuture<>();
             Future<?> unused = told.thenRun(() -> {
                 Future<?> unusedTimer = closeAfter(REFUSED_MILLIS);
