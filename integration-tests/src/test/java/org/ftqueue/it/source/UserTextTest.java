@@ -61,6 +61,8 @@ class UserTextTest {
             "edge/sqs/JsonEncoding",
             "edge/sqs/json/PushBody",
             "env/LinkFaultsFile",
+            "env/SocketTable",
+            "env/UserIds",
             "lab/causal/log/PeerLogs",
             "lab/causal/record/RunRecord",
             "lab/clock/process/MachineProgram",

@@ -281,6 +281,9 @@ public final class ClusterAdmin {
                     .values()
                     .forEach(answer -> answer.filter(status -> probe.mayBeOurs(status.clusterId()))
                             .ifPresent(answers::add));
+            if (known.isEmpty() && probe.refusal().isPresent()) {
+                throw probe.refusal().get();
+            }
             answers.addAll(reach(known));
             answers.forEach(status -> status.peers()
                     .forEach(peer -> known.put(probe.reported(peer.endpoints().binary()), peer.id())));

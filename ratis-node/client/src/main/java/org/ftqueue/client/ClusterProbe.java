@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.env.Clock;
 
@@ -32,6 +33,8 @@ public final class ClusterProbe {
 
     /** The answers to the last {@link #ask}. */
     private Map<NodeAddress, Optional<NodeStatus>> latest = Map.of();
+
+    private Optional<RejectedException> refusal = Optional.empty();
 
     /**
      * Creates a probe without connecting.
@@ -74,7 +77,24 @@ public final class ClusterProbe {
             answers.put(node, report.map(NodeProbe.Report::status));
         });
         latest = new LinkedHashMap<>(answers);
+        refusal = answers.values().stream().anyMatch(Optional::isPresent)
+                ? Optional.empty()
+                : asked.values().stream()
+                        .flatMap(future -> refusalOf(future).stream())
+                        .findFirst();
         return answers;
+    }
+
+    /** Returns why a node has refused this client, if no node has answered the last {@link #ask}. */
+    public Optional<RejectedException> refusal() {
+        return refusal;
+    }
+
+    private static Optional<RejectedException> refusalOf(CompletableFuture<NodeProbe.Report> future) {
+        return future.handle((report, failure) -> failure instanceof RejectedException refused
+                        ? Optional.of(refused)
+                        : Optional.<RejectedException>empty())
+                .join();
     }
 
     /**

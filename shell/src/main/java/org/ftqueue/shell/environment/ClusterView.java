@@ -26,9 +26,9 @@ import org.ftqueue.client.NodeAddress;
  *
  * @param members every node that is known, in order of ids; those without an id last
  * @param silenceLimit how long the leader may not hear a member before that member is {@linkplain Unheard missing}
+ * @param refusal why a node has refused this user or certificate; empty if any configured node has answered
  */
-public record ClusterView(List<Member> members, Duration silenceLimit) {
-
+public record ClusterView(List<Member> members, Duration silenceLimit, Optional<String> refusal) {
     /** @param status empty if the node did not answer in time */
     public record Member(
             Optional<NodeId> id, Optional<Endpoints> endpoints, NodeAddress address, Optional<NodeStatus> status) {
@@ -60,6 +60,11 @@ public record ClusterView(List<Member> members, Duration silenceLimit) {
 
     public ClusterView {
         members = List.copyOf(members);
+    }
+
+    /** Creates the view of a cluster that refuses nobody. */
+    public ClusterView(List<Member> members, Duration silenceLimit) {
+        this(members, silenceLimit, Optional.empty());
     }
 
     /** Creates the view of a cluster with the default election timeouts. */
@@ -114,7 +119,10 @@ public record ClusterView(List<Member> members, Duration silenceLimit) {
                                     probe.reported(node.binaryAddress()),
                                     new NodeStatus.Peer(node.id(), node.endpoints(), -1))));
         }
-        return new ClusterView(members(answers, known, probe), Unheard.silenceLimit(choice.config()));
+        return new ClusterView(
+                members(answers, known, probe),
+                Unheard.silenceLimit(choice.config()),
+                probe.refusal().map(Throwable::getMessage));
     }
 
     /** Whose word counts on who belongs to the cluster. */

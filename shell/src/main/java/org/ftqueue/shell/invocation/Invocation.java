@@ -12,16 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.NodeProbe;
 import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
@@ -160,21 +157,10 @@ public record Invocation(
         ClusterView seen = look(
                 limit -> ClusterView.of(cluster, limit),
                 view -> view.answering().isEmpty());
-        if (seen.answering().isEmpty()) {
-            requireTrust(cluster);
+        if (seen.refusal().isPresent()) {
+            throw new Failure(ExitCode.AUTHENTICATION, seen.refusal().get());
         }
         return seen;
-    }
-
-    /** That no node answers is not the whole truth where they refuse the user's certificate, or miss one. */
-    private void requireTrust(ClusterChoice cluster) {
-        try {
-            NodeProbe.status(cluster.nodes().get(0), patience()).join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RejectedException refusal) {
-                throw new Failure(ExitCode.AUTHENTICATION, refusal.getMessage());
-            }
-        }
     }
 
     /** How the members of a group answer, with the same patience. */

@@ -28,6 +28,10 @@ record ReachabilityCheck(Optional<NodeId> toStart, Supplier<ClusterView> look) i
     @Override
     public List<Finding> examine() {
         ClusterView view = look.get();
+        if (view.refusal().isPresent()) {
+            return List.of(failed(
+                    view.refusal().get(), "connect as a user, or with a certificate or key, that the nodes accept"));
+        }
         return view.members().stream().map(member -> of(member, view)).toList();
     }
 
