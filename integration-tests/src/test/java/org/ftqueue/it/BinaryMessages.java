@@ -328,6 +328,7 @@ final class BinaryMessages {
                 new ClientFrame.AskTransport(1),
                 new ClientFrame.AskClocks(1),
                 new ClientFrame.AskLogEnd(1),
+                new ClientFrame.AskBackups(1),
                 new ClientFrame.AskWorkers(1, Optional.empty()),
                 // None of them changes anything: the cluster of the test has no such members, and is not drained.
                 new ClientFrame.Change(1, new ClusterChange.Members(List.of("n9"), List.of(NOBODY), true)),

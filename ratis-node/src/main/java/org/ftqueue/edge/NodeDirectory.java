@@ -2,6 +2,7 @@ package org.ftqueue.edge;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.LocalView;
@@ -16,6 +17,7 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
 import org.ftqueue.api.Sight;
 import org.ftqueue.api.UnavailableException;
+import org.ftqueue.wire.BackupAges;
 import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WorkerList;
@@ -60,6 +62,11 @@ public interface NodeDirectory {
     /** Returns the last entry of the log; empty while the log is empty or not open. */
     default Optional<LogEnd> logEnd() {
         return Optional.empty();
+    }
+
+    /** Returns when this node last served a complete backup. Any thread. */
+    default BackupAges backups() {
+        return new BackupAges(0, OptionalLong.empty());
     }
 
     /** Returns how fast the disk is. */

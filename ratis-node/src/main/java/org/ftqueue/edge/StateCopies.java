@@ -48,6 +48,7 @@ public final class StateCopies implements AutoCloseable {
     private final AtomicReference<Copy> held = new AtomicReference<>();
     private final ThreadPoolExecutor thread;
     private volatile OptionalLong lastBackupNanos = OptionalLong.empty();
+    private volatile Runnable onBackup = () -> {};
 
     /** How many bytes a copy may still take. */
     @FunctionalInterface
@@ -102,6 +103,12 @@ public final class StateCopies implements AutoCloseable {
     /** Notes that a client has stored a whole copy now. Any thread. */
     public void backedUp() {
         lastBackupNanos = OptionalLong.of(Clock.system().monotonicNanos());
+        thread.execute(onBackup);
+    }
+
+    /** Sets what runs after each {@link #backedUp}, on the thread of the copies. It may block. */
+    public void onBackup(Runnable action) {
+        onBackup = action;
     }
 
     /**

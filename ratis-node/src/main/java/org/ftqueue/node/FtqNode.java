@@ -24,6 +24,7 @@ import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.config.ClusterConfig;
+import org.ftqueue.config.LoopbackName;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.edge.KeyCheck;
@@ -109,6 +110,7 @@ public final class FtqNode implements AutoCloseable {
     private final Reinstatements reinstatements;
     private final Optional<CertificateGuard> guard;
     private final StateCopies copies;
+    private final BackupTimes backups;
     private final NodeView view;
     private final BinaryServer binary;
     private final ClusterOperator operator;
@@ -165,6 +167,10 @@ public final class FtqNode implements AutoCloseable {
         EventLog events = new EventLog(id, exit);
         Optional<Tls> tls = config.tls().map(file -> tls(config.name(), id, file, events));
         tls.ifPresent(own -> own.alsoAcceptAt(clock::correctedTime));
+        LoopbackName.of(config, self).map(LoopbackName::line).ifPresent(line -> {
+            events.warning(line);
+            waiting.accept(line);
+        });
         LocalUsers users = users(config, id, events);
         DirectoryLock lock = DirectoryLock.take(directory);
         ServerSockets sockets =
@@ -274,8 +280,10 @@ public final class FtqNode implements AutoCloseable {
                 .map(tls -> CertificateGuard.install(
                         tls, engine, replica, identity, known, reinstatements, timer, background, this::halt));
         this.copies = new StateCopies(directory, replica::freeze, () -> new StoreHold(chunks));
+        this.backups = new BackupTimes(directory, clock::timeOfDayMillis, events::notice);
+        copies.onBackup(backups::completed);
         LeaderSilence silence = new LeaderSilence(clock, events::warning);
-        this.view = new NodeView(config, self, engine, replica, copies, identity, silence, sockets, clock);
+        this.view = new NodeView(config, self, engine, replica, copies, backups, identity, silence, sockets, clock);
         LeaderLinks links = new LeaderLinks(sockets, view::binaryAddress, view);
         Duration patience = Duration.ofMillis(3L * config.raft().electionTimeoutMaxMillis());
         RequestRouter router = new RequestRouter(
@@ -352,6 +360,7 @@ public final class FtqNode implements AutoCloseable {
         identity.claimDirectory();
         storage.prepare(events);
         writeConsoleToken();
+        backups.begin();
         if (!founding && identity.get().clusterId().isEmpty()) {
             identity.recall(storage.stopped());
         }

@@ -45,6 +45,7 @@ import org.ftqueue.ordering.raft.RaftStatus;
 import org.ftqueue.ordering.raft.Successors;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.queue.view.SeenQueues;
+import org.ftqueue.wire.BackupAges;
 import org.ftqueue.wire.LogEnd;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WorkerList;
@@ -61,6 +62,7 @@ final class NodeView implements NodeDirectory {
     private final LeaderSilence silence;
     private final MajorityClock clock;
     private final StateCopies copies;
+    private final BackupTimes backups;
     private final Sockets sockets;
     private final WorkerRoster workers;
     private final PerSight<SeenQueues> seen;
@@ -74,6 +76,7 @@ final class NodeView implements NodeDirectory {
             RaftEngine engine,
             Replica replica,
             StateCopies copies,
+            BackupTimes backups,
             Supplier<NodeIdentity> identity,
             LeaderSilence silence,
             Sockets sockets,
@@ -83,6 +86,7 @@ final class NodeView implements NodeDirectory {
         this.engine = engine;
         this.replica = replica;
         this.copies = copies;
+        this.backups = backups;
         this.identity = identity;
         this.silence = silence;
         this.clock = clock;
@@ -312,6 +316,11 @@ final class NodeView implements NodeDirectory {
     @Override
     public NodeDisk disk() {
         return engine.diskSpeed();
+    }
+
+    @Override
+    public BackupAges backups() {
+        return backups.ages();
     }
 
     @Override

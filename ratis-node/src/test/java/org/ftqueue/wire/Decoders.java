@@ -130,6 +130,7 @@ enum Decoders {
     DISK("DiskCodec.decode", DiskCodec::decode, Stream.of("reply-disk")),
     TRANSPORT("TransportCodec.decode", TransportCodec::decode, Stream.of("reply-transport")),
     CLOCKS("ClocksCodec.decode", ClocksCodec::decode, Stream.of("reply-clocks")),
+    BACKUPS("BackupAges.decode", BackupAges::decode, Stream.of("reply-backups")),
     LOG_END("LogEndCodec.decode", LogEndCodec::decode, Stream.of("reply-log-end")),
     WORKERS("WorkerListCodec.decode", WorkerListCodec::decode, Stream.of("reply-workers")),
     COPY("StatusCodec.decodeCopy", StatusCodec::decodeCopy, Stream.of("reply-copy", "reply-copy-writing")),

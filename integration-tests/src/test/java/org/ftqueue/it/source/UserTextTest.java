@@ -66,6 +66,7 @@ class UserTextTest {
             "lab/causal/log/PeerLogs",
             "lab/causal/record/RunRecord",
             "lab/clock/process/MachineProgram",
+            "node/BackupTimes",
             "node/HaltFile",
             "ordering/raft/disk/",
             "shell/bench/multicast/MemberProgram",

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
@@ -28,6 +29,7 @@ import org.ftqueue.api.UnavailableException;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.wire.BackupAges;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.ClocksCodec;
 import org.ftqueue.wire.DiskCodec;
@@ -151,6 +153,27 @@ public final class NodeProbe {
                 timeout,
                 welcome -> new ClientFrame.AskSpace(CORRELATION),
                 (welcome, answer) -> SpaceCodec.decode(answer.reply()));
+    }
+
+    /** Asks a node of 0.10.0 or later when it last served a complete backup. */
+    public static CompletableFuture<BackupAges> backups(NodeAddress node, Duration timeout) {
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.AskBackups(CORRELATION),
+                (welcome, answer) -> BackupAges.decode(answer.reply()));
+    }
+
+    /** Reads from the replica of one node whether access control is on, and the grants that the caller may see. */
+    public static CompletableFuture<AccessRules> accessRules(NodeAddress node, Duration timeout) {
+        byte[] query = AccessCodec.encode(new AccessCommand.Query.Show());
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.StaleRead(CORRELATION, Machine.ACCESS, query),
+                (welcome, answer) -> AccessCodec.decodeRules(answer.reply()));
     }
 
     /** Asks how fast the disk of a node is. */

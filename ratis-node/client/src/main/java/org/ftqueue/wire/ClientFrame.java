@@ -127,6 +127,9 @@ public sealed interface ClientFrame {
     /** Asks for the workers that are connected to the node, of one queue or of all. Nodes know it from 0.9.0 on. */
     record AskWorkers(long correlation, Optional<Label> queue) implements ClientFrame {}
 
+    /** Asks when the node last served a complete backup. Nodes know it from 0.10.0 on. */
+    record AskBackups(long correlation) implements ClientFrame {}
+
     /** Asks the node to change something about the cluster. */
     record Change(long correlation, ClusterChange change) implements ClientFrame {}
 

@@ -65,6 +65,7 @@ public final class FrameCodec {
     private static final int SUBMIT_LAZY = 0x1C;
     private static final int ASK_LOG_END = 0x1D;
     private static final int ASK_WORKERS = 0x1E;
+    private static final int ASK_BACKUPS = 0x2F;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -130,6 +131,8 @@ public final class FrameCodec {
             header(out, ASK_TRANSPORT).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskClocks ask) {
             header(out, ASK_CLOCKS).u64(ask.correlation());
+        } else if (frame instanceof ClientFrame.AskBackups ask) {
+            header(out, ASK_BACKUPS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskLogEnd ask) {
             header(out, ASK_LOG_END).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskWorkers ask) {
@@ -182,6 +185,7 @@ public final class FrameCodec {
             case ASK_DISK -> new ClientFrame.AskDisk(in.i64("correlation"));
             case ASK_TRANSPORT -> new ClientFrame.AskTransport(in.i64("correlation"));
             case ASK_CLOCKS -> new ClientFrame.AskClocks(in.i64("correlation"));
+            case ASK_BACKUPS -> new ClientFrame.AskBackups(in.i64("correlation"));
             case ASK_LOG_END -> new ClientFrame.AskLogEnd(in.i64("correlation"));
             case ASK_WORKERS -> new ClientFrame.AskWorkers(in.i64("correlation"), QueueFields.optionalLabel(in));
             case CHANGE -> new ClientFrame.Change(in.i64("correlation"), ChangeCodec.read(in));

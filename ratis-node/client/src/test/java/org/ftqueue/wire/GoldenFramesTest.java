@@ -90,6 +90,7 @@ class GoldenFramesTest {
         frames.put("ask-disk", new ClientFrame.AskDisk(9));
         frames.put("ask-transport", new ClientFrame.AskTransport(9));
         frames.put("ask-clocks", new ClientFrame.AskClocks(9));
+        frames.put("ask-backups", new ClientFrame.AskBackups(9));
         frames.put("ask-log-end", new ClientFrame.AskLogEnd(9));
         frames.put("ask-workers", new ClientFrame.AskWorkers(9, Optional.of(Label.of("jobs"))));
         frames.put("change-members", new ClientFrame.Change(9, replacement()));

@@ -571,6 +571,7 @@ class GoldenQueueTest {
         assertGolden("reply-transport", RaftTransport.GRPC, TransportCodec::encode, TransportCodec::decode);
         NodeClocks clocks = new NodeClocks(Map.of(new NodeId("n1"), 0L, new NodeId("n2"), -3_000L));
         assertGolden("reply-clocks", clocks, ClocksCodec::encode, ClocksCodec::decode);
+        assertGolden("reply-backups", new BackupAges(57, OptionalLong.of(3)), BackupAges::encode, BackupAges::decode);
         assertGolden("reply-log-end", new LogEnd(57, 3), LogEndCodec::encode, LogEndCodec::decode);
         var queue = new ConnectedWorker.Queue(Label.of("jobs"), true, 2);
         var worker = new ConnectedWorker("web:7", "ann", "10.0.0.7:5123", 300, List.of(queue));

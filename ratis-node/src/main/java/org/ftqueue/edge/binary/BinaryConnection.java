@@ -287,6 +287,10 @@ final class BinaryConnection implements Connection.Handler {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, TransportCodec.encode(node.transport())));
         } else if (frame instanceof ClientFrame.AskClocks ask) {
             reply(ask.correlation(), new Outcome.Applied(Position.NONE, ClocksCodec.encode(node.clocks())));
+        } else if (frame instanceof ClientFrame.AskBackups ask) {
+            reply(
+                    ask.correlation(),
+                    new Outcome.Applied(Position.NONE, node.backups().encode()));
         } else if (frame instanceof ClientFrame.AskLogEnd ask) {
             reply(ask.correlation(), logEnd());
         } else if (frame instanceof ClientFrame.AskWorkers ask) {

@@ -1,7 +1,6 @@
 package org.ftqueue.edge.http;
 
 import java.io.IOException;
-
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,15 +25,14 @@ public final class HttpServer implements Listener {
      */
     static final HttpLimits LIMITS = new HttpLimits(64, ItemPages.MOST_BYTES, 120_000);
 
-    
-
     private static final int THREADS = 2;
 
     private final Pages pages;
     private final Figures figures;
     private final ConsoleAccess access;
     private final AtomicInteger threads = new AtomicInteger();
-    private final HttpConnections connections = new HttpConnections(LIMITS, () -> this::respond, Audience::isHealthCheck);
+    private final HttpConnections connections =
+            new HttpConnections(LIMITS, () -> this::respond, Audience::isHealthCheck);
 
     private ExecutorService makers;
     private ServerSockets sockets;

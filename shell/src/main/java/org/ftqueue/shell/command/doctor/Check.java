@@ -26,6 +26,11 @@ interface Check {
         return new Finding(name(), about, Verdict.OK, finding, "");
     }
 
+    /** Nothing is at fault yet, but people are told what to do. */
+    default Finding note(String about, String finding, String remedy) {
+        return new Finding(name(), about, Verdict.OK, finding, remedy);
+    }
+
     default Finding warning(String finding, String remedy) {
         return warning(subject(), finding, remedy);
     }

@@ -18,10 +18,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.env.SocketTable;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
@@ -65,6 +67,7 @@ public final class Doctor {
             checks.add(new NodeCountCheck(config.name(), () -> members(view.join(), config)));
             for (NodeConfig node : subject.nodesHere()) {
                 checks.add(new DataDirectoryCheck("data", node.id().value(), config.dataOf(node.id()), user()));
+                checks.add(new OwnNameCheck(config, node));
                 checks.add(new PortsCheck(config.name(), node, LocalPorts::use, view::join));
             }
         });
@@ -133,11 +136,19 @@ public final class Doctor {
             pause();
             return ClusterView.of(cluster, patience());
         };
+        CompletableFuture<Exposure> exposure = view.thenApplyAsync(
+                seen -> Exposure.of(cluster, subject.config(), seen, patience()),
+                task -> DaemonThreads.start("check-exposure", task));
+        List<String> allowed =
+                subject.config().map(config -> config.users().names()).orElse(List.of());
         return List.of(
                 new ReachabilityCheck(subject.node(), look),
                 new OneClusterCheck(look),
                 new VersionsCheck(FtqNode.version(), look),
                 new LevelCheck(look),
+                new AccessCheck(look, exposure::join),
+                new BackupCheck(look, exposure::join, node -> NodeProbe.backups(node, patience())),
+                new LockOutCheck(look, exposure::join, allowed, SocketTable::rows),
                 new SessionsCheck(look),
                 SpaceCheck.of(look, patience()),
                 TimeOfDayCheck.of(look, patience()),

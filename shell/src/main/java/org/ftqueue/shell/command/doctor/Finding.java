@@ -8,7 +8,7 @@ import java.util.Objects;
  * @param check   name of the check
  * @param subject what was looked at: a node, a file, a port
  * @param finding what is the case
- * @param remedy  what to do; empty if all is well
+ * @param remedy  what to do; empty if there is nothing to do
  */
 record Finding(String check, String subject, Verdict verdict, String finding, String remedy) {
 
@@ -16,8 +16,8 @@ record Finding(String check, String subject, Verdict verdict, String finding, St
         Objects.requireNonNull(check, "check");
         Objects.requireNonNull(subject, "subject");
         Objects.requireNonNull(finding, "finding");
-        if (verdict == Verdict.OK != remedy.isEmpty()) {
-            throw new IllegalArgumentException("what is not well has a remedy, what is well has none: " + finding);
+        if (verdict != Verdict.OK && remedy.isEmpty()) {
+            throw new IllegalArgumentException("what is not well has a remedy: " + finding);
         }
     }
 }

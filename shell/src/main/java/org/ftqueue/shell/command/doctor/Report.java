@@ -56,14 +56,15 @@ public record Report(List<Finding> findings) {
         return TABLE.of("checks", findings, Field.onlyData("verdict", verdict()));
     }
 
-    /** For people: each finding that is not well, and below it what to do, the worst first. */
+    /** For people: each finding with a remedy, and below it what to do, the worst first. */
     public List<String> remedies() {
         return findings.stream()
-                .filter(finding -> finding.verdict() != Verdict.OK)
+                .filter(finding -> !finding.remedy().isEmpty())
                 .sorted(Comparator.comparing(Finding::verdict).reversed())
                 .flatMap(finding -> Stream.of(
-                        finding.verdict() + ": " + TITLES.getOrDefault(finding.check(), finding.check()) + " "
-                                + finding.subject() + ": " + finding.finding(),
+                        (finding.verdict() == Verdict.OK ? "note" : finding.verdict()) + ": "
+                                + TITLES.getOrDefault(finding.check(), finding.check()) + " " + finding.subject() + ": "
+                                + finding.finding(),
                         "  " + finding.remedy()))
                 .map(Visible::line)
                 .toList();

@@ -77,8 +77,8 @@ class CheckRunnerTest {
     void whatIsNotWellHasARemedy() {
         assertThatThrownBy(() -> new Finding("a", "s", Verdict.WARNING, "f", ""))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new Finding("a", "s", Verdict.OK, "f", "r"))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(new Report(List.of(new Finding("a", "s", Verdict.OK, "f", "r"))).remedies())
+                .containsExactly("note: a s: f", "  r");
     }
 
     @Test
