@@ -18,6 +18,7 @@ public final class OperationName {
             case DIGEST -> "digest";
             case RAISE_LEVEL -> "raise-level";
             case BACKLOG -> "backlog";
+            case CERTIFICATES -> "note-certificates";
             case SCHEDULE -> "run-schedule";
             case COMMAND, READ ->
                 switch (envelope.machine()) {

@@ -1,5 +1,7 @@
 package org.ftqueue.node;
 
+import org.ftqueue.wire.CertificateNote;
+import org.ftqueue.api.RevokedCertificate;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -198,6 +200,14 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
         return listed
                 && !reinstatements.isReinstated(
                         serial, Math.max(endOfOldLog(), engine.status().appliedIndex()));
+    }
+
+    /** The other notes are an admin's, and not for the holder. */
+    @Override
+    public Optional<String> removal(BigInteger serialNumber) {
+        return replica.revocationOf(serialNumber.toString(16))
+                .map(RevokedCertificate::note)
+                .filter(note -> note.endsWith(CertificateNote.REMOVED));
     }
 
     @Override

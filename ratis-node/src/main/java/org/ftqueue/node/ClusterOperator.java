@@ -1,5 +1,7 @@
 package org.ftqueue.node;
 
+import org.ftqueue.api.RejectedException;
+import java.util.List;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,11 +33,13 @@ final class ClusterOperator implements ClusterChanges {
     private final NodeView view;
     private final GroupChanges group;
     private final LevelChange levels;
+    private final CertificateRecorder certificates;
     private final BinaryServer clients;
     private final Sockets sockets;
     private final EventThread timer;
 
-    ClusterOperator(NodeView view, GroupChanges group, LevelChange levels, BinaryServer clients, Sockets sockets) {
+    ClusterOperator(NodeView view, GroupChanges group, LevelChange levels, CertificateRecorder certificates, BinaryServer clients, Sockets sockets) {
+        this.certificates = certificates;
         this.view = view;
         this.group = group;
         this.levels = levels;
@@ -48,7 +52,8 @@ final class ClusterOperator implements ClusterChanges {
     public CompletableFuture<Outcome> carryOut(ClusterChange change) {
         if (change instanceof ClusterChange.Members members) {
             return members(members)
-                    .thenApply(outcome -> new MemberSteps(members).explained(outcome, view.membership()));
+                    .thenApply(outcome -> new MemberSteps(members).explained(outcome, view.membership()))
+                    .thenCompose(this::settled);
         } else if (change instanceof ClusterChange.HandOver handOver) {
             return group.handOver(handOver);
         }
@@ -70,28 +75,61 @@ final class ClusterOperator implements ClusterChanges {
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
         }
-        return group.newcomer(change)
-                .map(newcomer -> notJoining(newcomer)
-                        .thenCompose(why ->
-                                why.map(CompletableFuture::completedFuture).orElseGet(() -> group.change(change))))
-                .orElseGet(() -> group.change(change));
+        return noteLeaving(change)
+                .thenCompose(noted -> group.newcomer(change)
+                        .map(newcomer -> add(newcomer, change))
+                        .orElseGet(() -> group.change(
+                                change, () -> certificates.settle().thenApply(ignored -> Optional.empty()))));
     }
 
-    /** Why it cannot be added: only a node that waits for that may be, or two clusters would share a node. */
-    private CompletableFuture<Optional<Outcome>> notJoining(Member newcomer) {
+    /** A member that still runs may have renewed its certificate a moment ago. */
+    private CompletableFuture<?> noteLeaving(ClusterChange.Members change) {
+        List<String> leaving = new MemberSteps(change).leaving();
+        return view.membership().members().stream()
+                .filter(member -> leaving.contains(member.name()) && group.hears(member.id()))
+                .findFirst()
+                .map(certificates::noteCurrent)
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    /** Only a node that waits for that may be added, or two clusters would share a node. */
+    private CompletableFuture<Outcome> add(Member newcomer, ClusterChange.Members change) {
         NodeAddress address;
         try {
             address = NodeAddress.parse(newcomer.endpoints().binary()).as(sockets.tls());
         } catch (IllegalArgumentException e) {
-            return CompletableFuture.completedFuture(
-                    Optional.of(Outcome.rejected(Reason.MALFORMED, "the new node has no address")));
+            return CompletableFuture.completedFuture(Outcome.rejected(Reason.MALFORMED, "the new node has no address"));
         }
         return NodeProbe.status(sockets, address, ANSWER_TIME)
                 .thenCombine(
-                        NodeProbe.introduction(sockets, address, ANSWER_TIME),
-                        (status, who) -> notJoining(newcomer, status.state(), who))
-                .exceptionally(silent -> Optional.of(Outcome.rejected(
-                        Reason.NOT_JOINING, newcomer.id() + " cannot be reached at " + address + " from this node")));
+                        certificates.introduction(address),
+                        (status, there) -> notJoining(newcomer, status.state(), there.who())
+                                .map(CompletableFuture::completedFuture)
+                                .orElseGet(() ->
+                                        group.change(change, () -> certificates.admit(newcomer, there.certificate()))))
+                .exceptionally(silent -> CompletableFuture.completedFuture(unreachable(newcomer, address, silent)))
+                .thenCompose(outcome -> outcome);
+    }
+
+    private static Outcome unreachable(Member newcomer, NodeAddress address, Throwable silent) {
+        return Outcome.rejected(
+                Reason.NOT_JOINING,
+                silent.getCause() instanceof RejectedException distrust
+                        ? newcomer.id() + " cannot be added: " + distrust.getMessage()
+                        : newcomer.id() + " cannot be reached at " + address + " from this node");
+    }
+
+    /** Completes when the certificates of a member that has left are revoked. Whoever asks again waits for that too. */
+    private CompletableFuture<Outcome> settled(Outcome outcome) {
+        return certificates.settle().thenApply(failure -> {
+            if (failure.isEmpty() || !(outcome instanceof Outcome.Applied)) {
+                return outcome;
+            }
+            String line = "the members were changed, but the certificates of a former member are not revoked yet";
+            return failure.get() instanceof Outcome.Rejected refusal && !refusal.reason().passing()
+                    ? Outcome.rejected(refusal.reason(), line + ": " + refusal.hint() + "; the leader then revokes them")
+                    : new Outcome.Unknown(line);
+        });
     }
 
     private Optional<Outcome> notJoining(Member newcomer, String state, NodeInfo who) {

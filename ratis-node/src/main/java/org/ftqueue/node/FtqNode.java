@@ -113,6 +113,7 @@ public final class FtqNode implements AutoCloseable {
     private final BackupTimes backups;
     private final NodeView view;
     private final BinaryServer binary;
+    private final CertificateRecorder certificates;
     private final ClusterOperator operator;
     private final ClusterFounder founder;
     private final QueueWatch queues;
@@ -187,7 +188,7 @@ public final class FtqNode implements AutoCloseable {
                         waiting.accept(line);
                     });
             NodeIdentity identity = found.isEmpty() && startMode == StartMode.JOIN
-                    ? JoinProbes.during(startupCheck::join, self, sockets)
+                    ? join(startupCheck, self, sockets)
                     : found.orElseGet(() -> NodeIdentity.founder(config.name(), id, config.nodes()));
             OwnIdentity own = new OwnIdentity(directory, identity, found.isPresent());
             node = new FtqNode(config, self, own, lock, sockets, events, clock);
@@ -213,6 +214,13 @@ public final class FtqNode implements AutoCloseable {
                     : LocalUsers.of("node " + id, config.users().names(), events::warning);
         } catch (IOException e) {
             throw new NodeStartException("node " + id + " cannot start: " + e.getMessage(), e);
+        }
+    }
+
+    private static NodeIdentity join(StartupMembershipCheck startupCheck, NodeConfig self, ServerSockets sockets)
+            throws IOException {
+        try (RevokedNewcomer revoked = new RevokedNewcomer(self, sockets)) {
+            return JoinProbes.during(() -> startupCheck.join(revoked::hear), self, sockets);
         }
     }
 
@@ -298,8 +306,9 @@ public final class FtqNode implements AutoCloseable {
                 replica::isAccessControlled);
         KeyCheck keys = new KeyCheck(view, router);
         this.binary = new BinaryServer(view, router, this::carryOut, keys);
+        this.certificates = new CertificateRecorder(engine, replica, identity, sockets, timer, events::warning);
         this.operator =
-                new ClusterOperator(view, engine.changes(), new LevelChange(view, engine, sockets), binary, sockets);
+                new ClusterOperator(view, engine.changes(), new LevelChange(view, engine, sockets), certificates, binary, sockets);
         this.founder = new ClusterFounder(engine, view, config);
         ChatConnections chats = new ChatConnections(router, replica, passwords, Randomness.system(), clock);
         this.queues = new QueueWatch(view, replica, patience, clock, timer, background, bugs);
@@ -371,6 +380,7 @@ public final class FtqNode implements AutoCloseable {
         listeners.open(Stage.WITH_ENGINE);
         listeners.open(Stage.LAST);
         view.portsAreOpen();
+        certificates.begin();
         queues.begin();
         schedules.start(bugs);
         events.started(

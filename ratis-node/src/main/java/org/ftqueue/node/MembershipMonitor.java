@@ -1,5 +1,9 @@
 package org.ftqueue.node;
 
+import org.ftqueue.wire.CertificateNote;
+import org.ftqueue.tls.CertificateName;
+import org.ftqueue.tls.Admission;
+import java.util.concurrent.atomic.AtomicReference;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -163,8 +167,27 @@ final class MembershipMonitor {
     }
 
     private void ask(Member member) {
-        NodeProbe.introduction(sockets, addressOf(member), ANSWER_TIME)
-                .thenAccept(who -> thread.execute(() -> introduced(member, who)));
+        AtomicReference<String> certified = new AtomicReference<>("");
+        var unused = NodeProbe.introduction(
+                        sockets,
+                        addressOf(member),
+                        ANSWER_TIME,
+                        certificate -> certified.set(CertificateName.of(certificate).name()))
+                .whenComplete((who, failure) -> thread.execute(() -> {
+                    if (failure == null) {
+                        introduced(member, who);
+                    } else if (member.id().value().equals(certified.get())) {
+                        refused(member, String.valueOf(failure.getMessage()));
+                    }
+                }));
+    }
+
+    /** The members tell a node with a revoked certificate nothing else. They revoke it only when its removal is committed. */
+    private void refused(Member by, String refusal) {
+        String name = Member.nameOf(view.self(), identity.get().incarnation());
+        if (Admission.tellsOf(name + CertificateNote.REMOVED, refusal) && members.believes(by.id())) {
+            end.removed();
+        }
     }
 
     private static NodeAddress addressOf(Member member) {

@@ -213,16 +213,20 @@ final class StartupMembershipCheck {
     /**
      * Returns who this node will be in the running cluster that it wants to be added to.
      *
+     * @param silence told why a node has given no answer, on this thread
      * @throws NodeStartException if another cluster answers
      */
-    NodeIdentity join() {
+    NodeIdentity join(Consumer<String> silence) {
         PeerDiscovery.Answers answers = await(
                 soFar -> {
                     refuseOlder(soFar, id -> true);
                     soFar.known().forEach(this::requireOurs);
                     return !founded(soFar).isEmpty();
                 },
-                soFar -> "one of them must report the members of cluster " + config.name());
+                soFar -> {
+                    soFar.silent().values().forEach(silence);
+                    return "one of them must report the members of cluster " + config.name();
+                });
         // Drawn, not counted: nobody remembers the nodes that were removed long ago.
         int incarnation = 2 + Randomness.system().below(Integer.MAX_VALUE - 2);
         return NodeIdentity.newcomer(self.id(), incarnation, founded(answers).get(0));

@@ -1,5 +1,6 @@
 package org.ftqueue.offline;
 
+import org.ftqueue.wire.CertificateNote;
 import java.util.Optional;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
@@ -49,6 +50,7 @@ final class RequestText {
                 case DIGEST -> "digest";
                 case BACKLOG -> "move items between heap and disk, " + envelope.command().length + " bytes";
                 case SCHEDULE -> Step.decode(envelope.command()).toString();
+                case CERTIFICATES -> CertificateNote.decode(envelope.command()).toString();
                 case FOUND ->
                     "found cluster " + Founding.decode(envelope.command()).clusterId();
                 case RAISE_LEVEL ->

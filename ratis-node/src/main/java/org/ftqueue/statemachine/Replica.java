@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine;
 
+import org.ftqueue.wire.CertificateNote;
+import org.ftqueue.api.RevokedCertificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -92,6 +94,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     private volatile boolean accessControlled;
     private volatile Set<String> revokedCertificates = Collections.emptySet();
+    private volatile Map<String, RevokedCertificate> revocations = Collections.emptyMap();
+    private volatile List<CertificateNote> nodeCertificates = List.of();
 
     /** Null where callers have no certificates; so is the next. */
     private volatile Restart restart;
@@ -410,8 +414,10 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         if (changed && host.clusterId().isPresent()) {
             level = Optional.of(host.level());
         }
+        nodeCertificates = host.access().nodeCertificates();
         // The same set until it changes.
         if (revokedCertificates != host.access().revokedCertificates()) {
+            revocations = host.access().revocations();
             revokedCertificates = host.access().revokedCertificates();
             if (revocationsChanged != null) {
                 revocationsChanged.run();
@@ -432,6 +438,16 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     /** The serial numbers of the revoked certificates, as far as this node has applied its log. As {@link #level}. */
     public Set<String> revokedCertificates() {
         return revokedCertificates;
+    }
+
+    /** Returns the revocation of the certificate with this serial number. As {@link #level}. */
+    public Optional<RevokedCertificate> revocationOf(String serialNumber) {
+        return Optional.ofNullable(revocations.get(serialNumber));
+    }
+
+    /** Returns the certificates that members and candidates have presented. As {@link #level}. */
+    public List<CertificateNote> nodeCertificates() {
+        return nodeCertificates;
     }
 
     /** Null unless the caller's rights depend on entries that are not applied yet, or not again. Members have all. */

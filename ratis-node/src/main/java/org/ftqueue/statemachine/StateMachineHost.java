@@ -183,6 +183,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             case RAISE_LEVEL -> raise(at, envelope.command());
             case BACKLOG -> queues.applyToBacklog(at, envelope.command());
             case SCHEDULE -> queues.applyToSchedule(at, envelope.command(), this::rightsOf);
+            case CERTIFICATES -> access.noteCertificates(at, dayMillis(), level, envelope.command());
             case READ -> throw new IllegalStateException("reads are answered apart");
         };
     }
@@ -499,6 +500,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     void refound(UUID newClusterId) {
         clusterId = newClusterId;
         index = (index / ERA + 1) * ERA;
+        access.refound();
     }
 
     @Override

@@ -1,5 +1,10 @@
 package org.ftqueue.node;
 
+import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.api.RevokedCertificate;
+import org.ftqueue.api.RejectedException;
+import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.certificate.TestCompany.QUEUES;
@@ -183,14 +188,130 @@ class CertificateGuardTest {
 
         members.change(four, Optional.of(newcomer), Optional.empty(), false);
         assertThatThrownBy(joined::awaitStopped).hasMessageContaining("n4 was removed");
-        await().untilAsserted(() ->
-                assertThatThrownBy(() -> asMember.size(JOBS).join()).hasMessageContaining("'n4 (not a member)' needs"));
-        assertThat(raftRefusal(N1, fourth)).contains("node n4 is not a member of this cluster");
+        await().untilAsserted(() -> assertThatThrownBy(() -> asMember.size(JOBS).join())
+                .hasMessageContaining("was revoked, because " + newcomer.name() + " was removed from the cluster"));
+        Tls unseen = cluster.as(TestCompany.node(QUEUES, "n4"));
+        assertThat(raftRefusal(N1, unseen)).contains("node n4 is not a member of this cluster");
+
+        addingItAgainNamesTheCertificateAndTheRemedy(n4);
 
         cluster.stop(N2);
         cluster.stop(N3);
         await().until(() -> cluster.status(N1, ann).leader().isEmpty());
-        assertThat(raftRefusal(N1, fourth)).contains("node n4 is not a member of this cluster");
+        assertThat(raftRefusal(N1, unseen)).contains("node n4 is not a member of this cluster");
+    }
+
+    private void addingItAgainNamesTheCertificateAndTheRemedy(NodeId removed) throws Exception {
+        cluster.loseDisk(removed);
+        CompletableFuture<FtqNode> starting = CompletableFuture.supplyAsync(
+                () -> cluster.start(removed, StartMode.JOIN), task -> new Thread(task, "start-again").start());
+        Membership now = members().members();
+        assertThatThrownBy(() -> members().waitingAt(cluster.address(removed, ann), now))
+                .isInstanceOf(RejectedException.class)
+                .hasMessageContainingAll(
+                        "cannot be added: the certificate of node n4", "was revoked", "ftq cert node", "reinstate");
+
+        CertifiedKey renewed = cluster.certify(removed);
+        starting.join();
+        Member waiting = members().waitingAt(cluster.address(removed, ann), now);
+        SecuredNodes.revoke(admin, renewed);
+        assertThatThrownBy(() -> members().change(now, Optional.empty(), Optional.of(waiting), false))
+                .hasMessageContainingAll("n4 cannot be added", "was revoked", "ftq cert node");
+        cluster.stop(removed);
+    }
+
+    private ClusterAdmin members() {
+        return new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);
+    }
+
+    private List<String> revoked() {
+        Outcome list = admin.read(new AccessCommand.Query.RevokedCertificates())
+                .join()
+                .outcome();
+        return AccessCodec.decodeRevokedCertificates(((Outcome.Applied) list).reply()).stream()
+                .map(RevokedCertificate::serialNumber)
+                .toList();
+    }
+
+    private static String serialNumber(CertifiedKey holder) {
+        return holder.certificate().getSerialNumber().toString(16);
+    }
+
+    private void replaceN3() throws InterruptedException {
+        cluster.loseDisk(N3);
+        cluster.start(N3, StartMode.JOIN);
+        Membership before = members().members();
+        Member successor = members().waitingAt(cluster.address(N3, ann), before);
+        members().change(before, before.member(N3), Optional.of(successor), false);
+    }
+
+    /** No running node has seen a certificate of the first n3, which renewed one while nobody connected to it. */
+    @Test
+    void aReplacedMachineLosesEachCertificateThatItsSuccessorLacks() throws Exception {
+        start(3);
+        members().handOver(Optional.of(N1));
+        CertifiedKey renewed = cluster.certify(N3);
+        await().until(() -> cluster.hasLogged(N2, serialNumber(renewed)));
+        cluster.ids().forEach(cluster::stop);
+        cluster.start(N1, StartMode.REFUSE);
+        cluster.start(N2, StartMode.REFUSE);
+
+        replaceN3();
+
+        assertThat(revoked()).containsExactly(serialNumber(certificates.get(N3)));
+        awaitApplied(N3, SecuredNodes.change(admin, new AccessCommand.Enable()));
+
+        cluster.stop(N3);
+        cluster.certify(N3);
+        replaceN3();
+
+        assertThat(revoked()).containsExactlyInAnyOrder(serialNumber(certificates.get(N3)), serialNumber(renewed));
+        awaitApplied(N3, SecuredNodes.change(admin, new AccessCommand.Enable()));
+        assertThat(staleTop(N3, cluster.as(renewed), SecuredNodes.DEADLINE).toString())
+                .contains("was revoked");
+        assertThat(raftRefusal(N3, cluster.as(renewed))).contains("was revoked");
+
+        aMachineThatWasRemovedWhileDownEnds();
+    }
+
+    private void aMachineThatWasRemovedWhileDownEnds() throws InterruptedException {
+        await().until(() -> NodeIdentity.read(directory.resolve("data/n3")).member());
+        cluster.stop(N3);
+        Membership before = members().members();
+        members().change(before, before.member(N3), Optional.empty(), false);
+        assertThat(revoked()).hasSize(3);
+        awaitApplied(N1, SecuredNodes.change(admin, new AccessCommand.Enable()));
+        awaitApplied(N2, SecuredNodes.change(admin, new AccessCommand.Enable()));
+
+        assertThatThrownBy(cluster.start(N3, StartMode.REFUSE)::awaitStopped).hasMessageContaining("n3 was removed");
+    }
+
+    /** A full list interrupts the replacement between its steps, where the old machine must not get the id back. */
+    @Test
+    @Tag("full")
+    void anInterruptedReplacementAddsNobodyUntilTheOldCertificateIsRevoked() throws Exception {
+        start(3);
+        IntStream.range(0, RevokedCertificate.MAX_COUNT)
+                .mapToObj(number -> new AccessCommand.RevokeCertificate(new RevokedCertificate("f" + number, "")))
+                .map(admin::submit)
+                .toList()
+                .forEach(CompletableFuture::join);
+        cluster.stop(N3);
+        cluster.certify(N3);
+
+        assertThatThrownBy(this::replaceN3).hasMessageContainingAll("reinstate-certificate", "n3 was removed already");
+
+        Membership half = members().members();
+        assertThat(half.member(N3)).isEmpty();
+        members().handOver(Optional.empty());
+        SecuredNodes.change(admin, new AccessCommand.ReinstateCertificate("f0"));
+        Member successor = members().waitingAt(cluster.address(N3, ann), half);
+        awaitApplied(
+                N3,
+                members()
+                        .change(half, Optional.empty(), Optional.of(successor), false)
+                        .index());
+        assertThat(revoked()).contains(serialNumber(certificates.get(N3)));
     }
 
     /** n4 and n5 replace n2 and n3 while n1 is down, so n1 knows no node that runs. */
@@ -220,7 +341,7 @@ class CertificateGuardTest {
 
         awaitApplied(N1, index);
         await().until(() -> Files.notExists(file));
-        assertThat(raftRefusal(N1, cluster.as(certificates.get(N3)))).contains("node n3 is not a member");
+        assertThat(raftRefusal(N1, cluster.as(certificates.get(N3)))).contains("because n3 was removed");
     }
 
     @Test
@@ -257,7 +378,7 @@ class CertificateGuardTest {
         ClusterAdmin members = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);
         CertifiedKey mistaken = TestCompany.node(QUEUES, "n2");
         awaitApplied(N1, SecuredNodes.revoke(admin, mistaken));
-        String serialNumber = mistaken.certificate().getSerialNumber().toString(16);
+        String serialNumber = serialNumber(mistaken);
         await().until(() ->
                 NodeIdentity.read(directory.resolve("data/n1")).revoked().contains(serialNumber));
         cluster.stop(N1);

@@ -1,5 +1,8 @@
 package org.ftqueue.node;
 
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -48,6 +51,7 @@ final class SecuredNodes implements AutoCloseable {
     private final List<FtqClient> clients = new ArrayList<>();
     private TlsFiles files;
     private int clientFiles;
+    private int lostDisks;
     private RaftConfig raft;
 
     /** Configures nodes n1 to n{@code count}, and starts none. */
@@ -139,6 +143,29 @@ final class SecuredNodes implements AutoCloseable {
 
     void stop(NodeId id) {
         running.remove(id).close();
+    }
+
+    /** Stops the node if it runs, and gives it an empty data directory. */
+    void loseDisk(NodeId id) {
+        if (running.containsKey(id)) {
+            stop(id);
+        }
+        Path data = config().dataOf(id);
+        assertThat(data.toFile().renameTo(directory.resolve("lost" + ++lostDisks).toFile()))
+                .isTrue();
+    }
+
+    /** Returns whether the node has written this text, in ASCII, to a file of its Raft log. */
+    boolean hasLogged(NodeId id, String text) throws IOException {
+        try (Stream<Path> all = Files.walk(config().dataOf(id))) {
+            for (Path file : all.filter(each -> each.getFileName().toString().startsWith("log_"))
+                    .toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     NodeAddress address(NodeId id, Tls as) {

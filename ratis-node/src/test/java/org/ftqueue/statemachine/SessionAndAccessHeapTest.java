@@ -1,5 +1,8 @@
 package org.ftqueue.statemachine;
 
+import org.ftqueue.wire.CertificateNote;
+import org.ftqueue.api.NodeId;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.ftqueue.statemachine.SessionRulesTest.assertApplied;
@@ -59,6 +62,21 @@ class SessionAndAccessHeapTest {
     void sessionsOfManyOwnersWithShortNames() throws IOException {
         for (int i = 0; i < 400; i++) {
             rig.open(Identity.client("c" + i));
+        }
+        assertCounted();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, CertificateNote.MAX_CERTIFICATES})
+    void certificatesOfNodes(int each) throws IOException {
+        for (int node = 1; node <= 200; node++) {
+            String prefix = "5f3a".repeat(7) + node;
+            List<CertificateNote.Certificate> certificates = IntStream.range(0, each)
+                    .mapToObj(number -> new CertificateNote.Certificate(prefix + "a" + number, 0))
+                    .toList();
+            CertificateNote note =
+                    new CertificateNote(CertificateNote.Standing.MEMBER, new NodeId("n" + node), 1, certificates);
+            rig.one(Envelope.certificates(note.encode()));
         }
         assertCounted();
     }

@@ -121,6 +121,7 @@ enum Decoders {
             Stream.of("datagrams/reply-opened", "datagrams/reply-commands"),
             datagram -> inside(datagram, PacketCodec.REPLY_OVERHEAD_BYTES)),
     REJECTION_DETAILS("DetailCodec.decode", DetailCodec::decode, Stream.of("details")),
+    CERTIFICATE_NOTE("CertificateNote.decode", CertificateNote::decode, Stream.of("certificate-note")),
     FOUNDING("Founding.decode", Founding::decode, Stream.of("founding", "founding-access-control")),
     LEVEL("LevelCodec.decode", LevelCodec::decode, Stream.of("level")),
     STATUS("StatusCodec.decodeStatus", StatusCodec::decodeStatus, Stream.of("reply-status")),

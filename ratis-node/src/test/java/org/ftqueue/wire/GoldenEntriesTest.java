@@ -1,5 +1,6 @@
 package org.ftqueue.wire;
 
+import org.ftqueue.api.NodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -87,6 +88,19 @@ class GoldenEntriesTest {
         assertThat(read.dayMillis()).isEqualTo(entry.dayMillis());
         assertThat(read.envelopes()).usingRecursiveComparison().isEqualTo(entry.envelopes());
         assertThat(read.crc()).isEqualTo(new WireReader(golden, golden.length - 4, 4).i32("crc"));
+    }
+
+    @Test
+    void aNoteOfCertificatesIsItsGoldenBytes() {
+        Golden.assertGolden(
+                "certificate-note",
+                new CertificateNote(
+                        CertificateNote.Standing.MEMBER,
+                        new NodeId("n3"),
+                        77,
+                        List.of(new CertificateNote.Certificate("5f3a", 1_000))),
+                CertificateNote::encode,
+                CertificateNote::decode);
     }
 
     @Test

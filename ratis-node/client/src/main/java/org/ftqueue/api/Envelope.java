@@ -54,10 +54,12 @@ public record Envelope(
         /** Moves items between the heap and the disk of every replica. From level 3 on. */
         BACKLOG(9),
         /** Runs a schedule for one due time, or lets it follow a clock that was set back. From level 3 on. */
-        SCHEDULE(10);
+        SCHEDULE(10),
+        /** Notes the certificates of a node, or revokes them. From level 9 on. */
+        CERTIFICATES(11);
 
         private static final Kind[] BY_CODE = {
-            null, OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE, FOUND, DIGEST, RAISE_LEVEL, BACKLOG, SCHEDULE
+            null, OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE, FOUND, DIGEST, RAISE_LEVEL, BACKLOG, SCHEDULE, CERTIFICATES
         };
 
         private final int code;
@@ -72,7 +74,7 @@ public record Envelope(
 
         /** Returns whether only the node that leads may order it, and by itself. */
         public boolean isOfLeader() {
-            return this == FOUND || this == RAISE_LEVEL || this == BACKLOG || this == SCHEDULE;
+            return this == FOUND || this == RAISE_LEVEL || this == BACKLOG || this == SCHEDULE || this == CERTIFICATES;
         }
 
         public static Optional<Kind> ofCode(int code) {
@@ -157,6 +159,11 @@ public record Envelope(
     /** Returns the envelope of a step that the leader has planned for a schedule. */
     public static Envelope schedule(byte[] step) {
         return new Envelope(Kind.SCHEDULE, Machine.QUEUE, SessionId.NONE, 0, 0, 0, step);
+    }
+
+    /** Returns the envelope of the leader's note about the certificates of a node. */
+    public static Envelope certificates(byte[] note) {
+        return new Envelope(Kind.CERTIFICATES, Machine.QUEUE, SessionId.NONE, 0, 0, 0, note);
     }
 
     public static Envelope digest() {

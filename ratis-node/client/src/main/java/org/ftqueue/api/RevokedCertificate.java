@@ -38,7 +38,12 @@ public record RevokedCertificate(String serialNumber, String note) {
         return requireSerialNumber(AS_PRINTED.matcher(digits).matches() ? new BigInteger(digits, 16).toString(16) : "");
     }
 
-    static String requireSerialNumber(String text) {
+    /**
+     * Returns the text, if it is a serial number in the form that this record has.
+     *
+     * @throws IllegalArgumentException if it is none
+     */
+    public static String requireSerialNumber(String text) {
         if (!SERIAL_NUMBER.matcher(text).matches()) {
             throw new IllegalArgumentException(
                     "a serial number has 1 to 64 hexadecimal digits; 'ftq cert show FILE -o json' prints it");

@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import org.ftqueue.tls.Admission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,7 +78,7 @@ public final class ClusterAdmin {
      * Who waits at this address to be added.
      *
      * @throws UnavailableException if nobody answers there
-     * @throws RejectedException    if it belongs to the cluster already, or does not know yet who it is
+     * @throws RejectedException    if it belongs to the cluster already, does not know yet who it is, or has a revoked certificate
      */
     public Member waitingAt(NodeAddress address, Membership members) throws InterruptedException {
         return newcomerAt(address, members, false);
@@ -104,6 +105,12 @@ public final class ClusterAdmin {
                             .orElseGet(() -> waiting(address, report.status(), membership, members));
                 }
             } catch (CompletionException silent) {
+                Optional<String> revocation = Admission.revocationIn(String.valueOf(silent.getMessage()));
+                if (revocation.isPresent()) {
+                    throw new RejectedException(
+                            Reason.NOT_JOINING,
+                            "the node at " + address + " cannot be added: " + revocation.get());
+                }
                 if (silent.getCause() instanceof RejectedException refusal) {
                     why += ": " + refusal.getMessage();
                 }

@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Optional;
 import org.ftqueue.api.HostAndPort;
@@ -126,6 +127,11 @@ final class NodeLink implements Connection.Handler {
 
     NodeAddress address() {
         return address;
+    }
+
+    /** Returns the certificate of the peer; empty before the handshake, and without TLS. */
+    Optional<X509Certificate> certificate() {
+        return connection == null ? Optional.empty() : connection.certificate();
     }
 
     /** Returns the access key of the hello; empty before it, and for a client without a key. */

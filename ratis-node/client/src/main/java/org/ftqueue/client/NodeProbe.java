@@ -1,5 +1,7 @@
 package org.ftqueue.client;
 
+import java.util.function.Consumer;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -90,10 +92,21 @@ public final class NodeProbe {
 
     /** Who the node is, and who belongs to its cluster; asked by a process that has event threads of its own. */
     public static CompletableFuture<NodeInfo> introduction(Sockets sockets, NodeAddress node, Duration timeout) {
+        return introduction(sockets, node, timeout, certificate -> {});
+    }
+
+    /**
+     * The same, for a node that has to know which certificate is behind the answer or the refusal.
+     *
+     * @param presented gets the certificate of this very connection before the result completes, if the handshake has succeeded
+     */
+    public static CompletableFuture<NodeInfo> introduction(
+            Sockets sockets, NodeAddress node, Duration timeout, Consumer<X509Certificate> presented) {
         return ask(
                 sockets,
                 node,
                 timeout,
+                presented,
                 welcome -> new ClientFrame.AskMembers(CORRELATION),
                 (welcome, answer) -> new NodeInfo(
                         welcome.node(),
@@ -246,10 +259,20 @@ public final class NodeProbe {
             Duration timeout,
             Function<NodeFrame.Welcome, ClientFrame> question,
             BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode) {
+        return ask(sockets, node, timeout, certificate -> {}, question, decode);
+    }
+
+    private static <T> CompletableFuture<T> ask(
+            Sockets sockets,
+            NodeAddress node,
+            Duration timeout,
+            Consumer<X509Certificate> presented,
+            Function<NodeFrame.Welcome, ClientFrame> question,
+            BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode) {
         CompletableFuture<T> result = new CompletableFuture<>();
         EventThread thread = sockets.nextThread();
         thread.execute(() -> {
-            Asking<T> asking = new Asking<>(question, decode, result, thread, timeout);
+            Asking<T> asking = new Asking<>(presented, question, decode, result, thread, timeout);
             asking.link = NodeLink.connect(sockets, thread, node, "ftq probe", asking);
             asking.startTimer();
         });
@@ -257,6 +280,7 @@ public final class NodeProbe {
     }
 
     private static final class Asking<T> implements NodeLink.Listener {
+        private final Consumer<X509Certificate> presented;
         private final Function<NodeFrame.Welcome, ClientFrame> question;
         private final BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode;
         private final CompletableFuture<T> result;
@@ -267,11 +291,13 @@ public final class NodeProbe {
         private NodeFrame.Welcome welcome;
 
         Asking(
+                Consumer<X509Certificate> presented,
                 Function<NodeFrame.Welcome, ClientFrame> question,
                 BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode,
                 CompletableFuture<T> result,
                 EventThread thread,
                 Duration timeout) {
+            this.presented = presented;
             this.question = question;
             this.decode = decode;
             this.result = result;
@@ -296,6 +322,7 @@ public final class NodeProbe {
         public void frame(NodeFrame frame) {
             if (frame instanceof NodeFrame.Welcome first) {
                 welcome = first;
+                link.certificate().ifPresent(presented);
                 if (link.requireCertifiedId(first)) {
                     link.send(question.apply(first));
                 }
@@ -320,6 +347,9 @@ public final class NodeProbe {
 
         @Override
         public void down(String why) {
+            if (welcome == null) {
+                link.certificate().ifPresent(presented);
+            }
             result.completeExceptionally(
                     link.denied() ? new RejectedException(Reason.ACCESS_DENIED, why) : new UnavailableException(why));
         }

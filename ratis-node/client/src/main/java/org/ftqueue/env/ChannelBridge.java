@@ -1,5 +1,6 @@
 package org.ftqueue.env;
 
+import java.security.cert.X509Certificate;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -31,6 +32,7 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     private final EventThread thread;
     private final StalledOutput output;
     private Caller caller = Caller.PLAIN;
+    private Optional<X509Certificate> certificate = Optional.empty();
     private boolean active;
 
     /** The handler only takes leave of a caller that is not let in. */
@@ -52,6 +54,17 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     /** To be called before the channel becomes active, if TLS tells who is on the other side. */
     void identify(Caller known) {
         caller = known;
+    }
+
+    /** The same in a client, with the node's certificate. */
+    void identify(Caller node, X509Certificate presented) {
+        identify(node);
+        certificate = Optional.of(presented);
+    }
+
+    @Override
+    public Optional<X509Certificate> certificate() {
+        return certificate;
     }
 
     /** In place of becoming active, in a server: the handler tells the caller why it is not admitted. */

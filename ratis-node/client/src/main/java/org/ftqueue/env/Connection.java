@@ -1,5 +1,6 @@
 package org.ftqueue.env;
 
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.ftqueue.tls.Caller;
 
@@ -43,6 +44,11 @@ public interface Connection {
 
     /** Returns the verdict if the server does not serve the caller's user of the operating system. */
     default Optional<UserRefusal> userRefusal() {
+        return Optional.empty();
+    }
+
+    /** Returns the certificate that the node has presented, in a client; empty without TLS. */
+    default Optional<X509Certificate> certificate() {
         return Optional.empty();
     }
 

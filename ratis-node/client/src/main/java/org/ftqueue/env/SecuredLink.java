@@ -1,5 +1,6 @@
 package org.ftqueue.env;
 
+import javax.net.ssl.SSLSession;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -48,7 +49,8 @@ final class SecuredLink extends ChannelInboundHandlerAdapter {
             context.fireUserEventTriggered(event);
         } else if (completion.isSuccess()) {
             try {
-                bridge.identify(tls.caller(security.engine().getSession()));
+                SSLSession session = security.engine().getSession();
+                bridge.identify(tls.caller(session), Tls.chain(session).get(0));
                 context.fireChannelActive();
                 context.pipeline().remove(this);
                 context.pipeline().remove(Listener.class);

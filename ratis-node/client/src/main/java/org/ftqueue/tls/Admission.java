@@ -1,5 +1,6 @@
 package org.ftqueue.tls;
 
+import java.math.BigInteger;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -18,6 +19,9 @@ import javax.net.ssl.SSLSession;
  * its CA is no longer trusted, or its node left the cluster. Also limits the connections of each client. Thread-safe.
  */
 public final class Admission {
+    private static final String REVOKED = " was revoked";
+    private static final String BECAUSE = ", because ";
+
     private final Tls tls;
     private final Set<Ticket> open = ConcurrentHashMap.newKeySet();
 
@@ -216,10 +220,29 @@ public final class Admission {
 
     /** Returns the refusal if the holder's certificate, the first of the chain, is revoked. */
     Optional<String> revocation(List<X509Certificate> chain) {
-        return rules.isRevoked(chain.get(0).getSerialNumber())
-                ? Optional.of(Trust.subject(chain) + " with serial number "
-                        + chain.get(0).getSerialNumber().toString(16) + " was revoked; it needs a new one")
-                : Optional.empty();
+        BigInteger serialNumber = chain.get(0).getSerialNumber();
+        if (!rules.isRevoked(serialNumber)) {
+            return Optional.empty();
+        }
+        String number = serialNumber.toString(16);
+        boolean node = CertificateName.of(chain.get(0)).role() == CertificateName.Role.NODE;
+        return Optional.of(Trust.subject(chain) + " with serial number " + number + REVOKED
+                + rules.removal(serialNumber).map(BECAUSE::concat).orElse("") + "; it needs a new one"
+                + (node
+                        ? " from 'ftq init' or 'ftq cert node', unless an admin runs 'ftq access reinstate-certificate "
+                                + number + "'"
+                        : ""));
+    }
+
+    /** Returns the refusal of a revoked certificate, if the line ends with one. */
+    public static Optional<String> revocationIn(String line) {
+        int begins = line.lastIndexOf(Trust.SUBJECT, line.indexOf(REVOKED));
+        return begins < 0 ? Optional.empty() : Optional.of(line.substring(begins));
+    }
+
+    /** Returns whether a refusal gives this {@link CallerRules#removal} as the cause of a revocation. */
+    public static boolean tellsOf(String removal, String refusal) {
+        return refusal.contains(REVOKED + BECAUSE + removal);
     }
 
     /** Ends and reports each connection that has lost its standing; expiry alone ends none. Looks at the files. */

@@ -13,6 +13,11 @@ public interface CallerRules {
         return false;
     }
 
+    /** Returns which member was removed, as a clause, if that has revoked the certificate with this serial number. */
+    default Optional<String> removal(BigInteger serialNumber) {
+        return Optional.empty();
+    }
+
     /** Returns whether the node with this id belongs to the cluster. */
     default boolean isMember(String node) {
         return true;

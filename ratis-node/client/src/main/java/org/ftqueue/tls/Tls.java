@@ -1,7 +1,6 @@
 package org.ftqueue.tls;
 
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -61,8 +60,8 @@ public final class Tls {
     /** The cluster of the first node that passed; null until then. */
     private final AtomicReference<String> firstCluster = new AtomicReference<>();
 
-    /** The serial number of the certificate that each node showed last, by id. */
-    private final Map<String, BigInteger> serialNumbers = new ConcurrentHashMap<>();
+    /** The certificate that each node showed last, by id. */
+    private final Map<String, X509Certificate> shownByNodes = new ConcurrentHashMap<>();
 
     /** A node has a key that only the JDK's TLS can verify. */
     private volatile boolean nodeNeedsJdk;
@@ -276,9 +275,9 @@ public final class Tls {
         return Optional.ofNullable(firstCluster.get());
     }
 
-    /** Returns the serial number of the certificate that the node with this id showed last; empty if it was not reached. */
-    public Optional<BigInteger> serialNumberOf(String nodeId) {
-        return Optional.ofNullable(serialNumbers.get(nodeId));
+    /** Returns the certificate that a node with this id showed last; empty if none was reached. */
+    public Optional<X509Certificate> certificateOf(String nodeId) {
+        return Optional.ofNullable(shownByNodes.get(nodeId));
     }
 
     /**
@@ -380,7 +379,7 @@ public final class Tls {
     }
 
     /** What the other side has shown; empty if it has no certificate. */
-    static List<X509Certificate> chain(SSLSession session) {
+    public static List<X509Certificate> chain(SSLSession session) {
         try {
             return x509(session.getPeerCertificates());
         } catch (SSLPeerUnverifiedException none) {
@@ -424,7 +423,7 @@ public final class Tls {
             return Caller.client(name.name());
         }
         requireExpectedCluster(subject, name);
-        serialNumbers.put(name.name(), chain.get(0).getSerialNumber());
+        shownByNodes.put(name.name(), chain.get(0));
         if (!PrivateKeys.suitsBoringSsl(chain.get(0).getPublicKey())) {
             nodeNeedsJdk = true;
         }

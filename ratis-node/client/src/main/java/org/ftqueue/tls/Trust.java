@@ -25,6 +25,9 @@ import javax.net.ssl.X509TrustManager;
  * allow TLS client authentication, a node's also TLS server authentication. Thread-safe.
  */
 final class Trust {
+    /** How {@link #subject} begins. */
+    static final String SUBJECT = "the certificate of ";
+
     private static final int MAX_REMEMBERED = 1_000;
     private static final int MAX_REMEMBERED_LENGTH = 4;
 
@@ -93,7 +96,7 @@ final class Trust {
 
     /** Returns the words with which messages about the chain begin. */
     static String subject(List<X509Certificate> chain) {
-        return "the certificate of " + CertificateName.of(chain.get(0));
+        return SUBJECT + CertificateName.of(chain.get(0));
     }
 
     private Optional<String> pathFault(List<X509Certificate> chain, Instant now) {

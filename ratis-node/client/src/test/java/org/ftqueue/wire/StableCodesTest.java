@@ -28,7 +28,7 @@ class StableCodesTest {
         assertCodes(
                 Envelope.Kind.values(),
                 Envelope.Kind::code,
-                "OPEN=1 CLOSE=2 COMMAND=3 READ=4 KEEP_ALIVE=5 FOUND=6 DIGEST=7 RAISE_LEVEL=8 BACKLOG=9 SCHEDULE=10");
+                "OPEN=1 CLOSE=2 COMMAND=3 READ=4 KEEP_ALIVE=5 FOUND=6 DIGEST=7 RAISE_LEVEL=8 BACKLOG=9 SCHEDULE=10 CERTIFICATES=11");
         assertCodes(Machine.values(), Machine::code, "QUEUE=1 CHAT=2 ACCESS=3");
         assertCodes(
                 Right.values(),

@@ -97,8 +97,11 @@ public final class GroupChanges {
      * Completes when the change is effective, or refused, or when this node cannot know what becomes of it. A leader that
      * is to leave hands over first, and leaves the change to its successor: whoever wants it is sent there. While a new node gets the
      * backlog, the answer is BUSY. A replacement takes two steps; the same change continues after the first.
+     *
+     * @param precondition is asked before each step; it completes with the answer if the step must not be made
      */
-    public CompletableFuture<Outcome> change(ClusterChange.Members change) {
+    public CompletableFuture<Outcome> change(
+            ClusterChange.Members change, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
         Optional<Outcome> refusal = refusal(change);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
@@ -115,12 +118,21 @@ public final class GroupChanges {
                             .thenApply(outcome -> outcome instanceof Outcome.Applied ? notLeading() : outcome));
         }
         // Ratis tells this change from the one that it is making.
-        if (!asked.isEmpty() || newcomer(change).isEmpty()) {
-            return nextStep(steps);
+        if (!asked.isEmpty()) {
+            return nextStep(steps, precondition);
         }
-        return copy.obstacle(change)
-                .thenCompose(obstacle ->
-                        obstacle.map(CompletableFuture::completedFuture).orElseGet(() -> nextStep(steps)));
+        return precondition
+                .get()
+                .thenCompose(unmet -> unmet.isPresent() || newcomer(change).isEmpty()
+                        ? CompletableFuture.completedFuture(unmet)
+                        : copy.obstacle(change))
+                .thenCompose(obstacle -> obstacle.map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> nextStep(steps, precondition)));
+    }
+
+    /** Returns whether this leader is that member, or has heard it lately. */
+    public boolean hears(NodeId member) {
+        return context.status().hears(member, patienceMillis);
     }
 
     /** Returns the node that the change has yet to add. */
@@ -133,7 +145,7 @@ public final class GroupChanges {
                         .findFirst();
     }
 
-    private CompletableFuture<Outcome> nextStep(MemberSteps steps) {
+    private CompletableFuture<Outcome> nextStep(MemberSteps steps, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
         Membership now = context.membership();
         RaftStatus raft = context.status();
         Optional<Outcome> refusal = refusal(steps.change(), now, raft);
@@ -141,7 +153,7 @@ public final class GroupChanges {
             return CompletableFuture.completedFuture(refusal.get());
         }
         ClusterChange.Members step = step(steps, now, raft);
-        return ifQuorumRemains(step, () -> take(step, steps));
+        return ifQuorumRemains(step, () -> take(step, steps, precondition));
     }
 
     private ClusterChange.Members step(MemberSteps steps, Membership now, RaftStatus raft) {
@@ -165,21 +177,21 @@ public final class GroupChanges {
     }
 
     /** The only caller of Ratis' change of members. Ratis refuses a step if the members are no longer those that it was made for. */
-    private CompletableFuture<Outcome> take(ClusterChange.Members step, MemberSteps steps) {
+    private CompletableFuture<Outcome> take(ClusterChange.Members step, MemberSteps steps, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
         asked.add(step);
         return ratis.members(step.before(), step.after())
                 .whenComplete((failure, never) -> asked.remove(step))
                 .thenCompose(failure -> failure.isEmpty() && steps.isHalfDone(step.after())
-                        ? secondStep(steps)
+                        ? secondStep(steps, precondition)
                         : CompletableFuture.completedFuture(
                                 failure.map(this::notChanged).orElseGet(this::effective)));
     }
 
     /** Leaves Ratis' thread, which holds the division's monitor. NO_LEADER would tell the caller that nothing has changed. */
-    private CompletableFuture<Outcome> secondStep(MemberSteps steps) {
+    private CompletableFuture<Outcome> secondStep(MemberSteps steps, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
         Outcome unfinished = new Outcome.Unknown("the replacement is half done, and the next leader must finish it");
         return CompletableFuture.completedFuture(steps.change())
-                .thenComposeAsync(change -> change(change), timer)
+                .thenComposeAsync(change -> change(change, precondition), timer)
                 .handle((outcome, closing) -> closing != null
                                 || (outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.NO_LEADER)
                         ? unfinished

@@ -1,5 +1,8 @@
 package org.ftqueue.statemachine.access;
 
+import org.ftqueue.wire.CertificateNote;
+import org.ftqueue.api.RevokedCertificate;
+import java.util.Map;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,13 +63,14 @@ public final class AccessStateMachine {
     private long changes;
     private final RevocationTable revocations = new RevocationTable();
     private final Lockouts lockouts = new Lockouts();
+    private final NodeCertificates nodes = new NodeCertificates();
 
     /** Derived from the grants. */
     private long grantHeapBytes;
 
     /** Returns the bytes of heap that grants, keys and revocations take. */
     public long heldBytes() {
-        return grantHeapBytes + keys.heapBytes() + revocations.heapBytes() + chat.heapBytes() + lockouts.heapBytes();
+        return grantHeapBytes + keys.heapBytes() + revocations.heapBytes() + chat.heapBytes() + lockouts.heapBytes() + nodes.heapBytes();
     }
 
     /** Returns who may chat. */
@@ -172,6 +176,33 @@ public final class AccessStateMachine {
         return lockouts.excusedBeforeNanos(name);
     }
 
+    /** Returns the revoked certificates by serial number, as {@link #revokedCertificates}. */
+    public Map<String, RevokedCertificate> revocations() {
+        return revocations.bySerialNumber();
+    }
+
+    /** Returns the certificates that members and candidates have presented. The list never changes. */
+    public List<CertificateNote> nodeCertificates() {
+        return nodes.list();
+    }
+
+    /** Applies a leader's {@link CertificateNote}, at this time of day. */
+    public Outcome noteCertificates(Position at, long dayMillis, Level level, byte[] bytes) {
+        if (!LevelRule.LEAVING_REVOKES_CERTIFICATES.appliesAt(level)) {
+            return Outcome.rejected(at, Reason.MALFORMED, "this level keeps no certificates of nodes");
+        }
+        try {
+            return nodes.apply(at, dayMillis, CertificateNote.decode(bytes), revocations);
+        } catch (WireException e) {
+            return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
+        }
+    }
+
+    /** Notes that another cluster begins with these rules, and has its own members. */
+    public void refound() {
+        nodes.refound();
+    }
+
     /** Turns access control on in a new cluster, with this client as its admin. */
     public void beginWith(String admin) {
         rights.computeIfAbsent(admin, name -> new TreeMap<>()).put(AccessGrant.EVERY_QUEUE, Rights.of(Right.ADMIN));
@@ -203,7 +234,7 @@ public final class AccessStateMachine {
         } else if (command instanceof AccessCommand.RevokeKey revoke) {
             return keys.revoke(at, revoke.id(), lockouts::add);
         } else if (command instanceof AccessCommand.RevokeCertificate revoke) {
-            Outcome outcome = revocations.revoke(at, revoke.certificate());
+            Outcome outcome = revocations.revokeAll(at, List.of(revoke.certificate()));
             if (outcome instanceof Outcome.Applied) {
                 lockouts.addCertificate();
             }
@@ -394,6 +425,7 @@ public final class AccessStateMachine {
         StateMachine.Frozen frozenRevocations = revocations.freeze();
         StateMachine.Frozen frozenChat = chat.freeze();
         StateMachine.Frozen frozenLockouts = lockouts.freeze();
+        StateMachine.Frozen frozenNodes = nodes.freeze();
         return out -> {
             SnapshotFormat.writeBytes(out, AccessCodec.rules(frozen));
             frozenKeys.writeTo(out);
@@ -401,6 +433,9 @@ public final class AccessStateMachine {
                 frozenRevocations.writeTo(out);
                 frozenChat.writeTo(out);
                 frozenLockouts.writeTo(out);
+            }
+            if (LevelRule.LEAVING_REVOKES_CERTIFICATES.appliesAt(level)) {
+                frozenNodes.writeTo(out);
             }
         };
     }
@@ -425,6 +460,9 @@ public final class AccessStateMachine {
             chat.restore(in);
             lockouts.restore(in);
         }
+        if (LevelRule.LEAVING_REVOKES_CERTIFICATES.appliesAt(level)) {
+            nodes.restore(in);
+        }
     }
 
     /** To the rules of a cluster at the first level, which has none. */
@@ -436,5 +474,6 @@ public final class AccessStateMachine {
         revocations.clear();
         chat.clear();
         lockouts.clear();
+        nodes.clear();
     }
 }

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.access;
 
+import java.util.Map;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Collections;
@@ -47,17 +48,25 @@ final class RevocationTable {
         return List.copyOf(revoked.values());
     }
 
-    /** Adds a certificate, or replaces its note. */
-    Outcome revoke(Position at, RevokedCertificate certificate) {
-        if (revoked.size() >= RevokedCertificate.MAX_COUNT && !revoked.containsKey(certificate.serialNumber())) {
+    /** Returns all by serial number. The map never changes, and may be read on any thread. */
+    Map<String, RevokedCertificate> bySerialNumber() {
+        return Collections.unmodifiableMap(revoked);
+    }
+
+    /** Adds all certificates or none. One that is revoked already gets the new note. */
+    Outcome revokeAll(Position at, List<RevokedCertificate> certificates) {
+        if (certificates.isEmpty()) {
+            return new Outcome.Applied(at, NOTHING);
+        }
+        SortedMap<String, RevokedCertificate> next = new TreeMap<>(revoked);
+        certificates.forEach(each -> next.put(each.serialNumber(), each));
+        if (next.size() > RevokedCertificate.MAX_COUNT) {
             return Outcome.rejected(
                     at,
                     Reason.LIMIT_EXCEEDED,
                     RevokedCertificate.MAX_COUNT + " certificates are revoked, which is the limit; remove expired ones"
                             + " with 'ftq access reinstate-certificate'");
         }
-        SortedMap<String, RevokedCertificate> next = new TreeMap<>(revoked);
-        next.put(certificate.serialNumber(), certificate);
         replace(next);
         return new Outcome.Applied(at, NOTHING);
     }

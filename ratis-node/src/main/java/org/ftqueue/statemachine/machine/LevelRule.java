@@ -126,6 +126,9 @@ public enum LevelRule {
     /** The key that a user has given an SQS send belongs to the id of the queue, and is refused with other content. */
     CHOSEN_KEY_ENDS_WITH_QUEUE(Level.SEVENTH, "SQS: an `Idempotency-Key`"),
 
+    /** The state has the certificates that each node has presented, and those of a member that leaves are revoked. */
+    LEAVING_REVOKES_CERTIFICATES(Level.NINTH, "the certificates of a member that is removed or replaced"),
+
     /** A queue that SQS has created has the setting {@code skipDead}, from its creation or from the raise to this level. */
     SQS_QUEUES_SKIP_DEAD(Level.NINTH),
 

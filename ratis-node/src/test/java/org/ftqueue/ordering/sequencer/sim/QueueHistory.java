@@ -61,6 +61,7 @@ final class QueueHistory {
                         queues.apply(new QueueCommand.SetLimits(
                                 Founding.decode(envelope.command()).limits())));
             case BACKLOG -> throw new AssertionError("a group orders no spill");
+            case CERTIFICATES -> throw new AssertionError("a group has no certificates");
             case SCHEDULE -> throw new AssertionError("a group has no schedules");
             case RAISE_LEVEL -> new Answer(at, new Expected(envelope.command(), null));
             case OPEN -> {

@@ -132,8 +132,8 @@ final class CertificateRevocation {
         private static Optional<String> shownBy(ClusterView.Member member) {
             return member.status()
                     .flatMap(answered -> member.address().tls())
-                    .flatMap(tls -> tls.serialNumberOf(member.name()))
-                    .map(number -> number.toString(16));
+                    .flatMap(tls -> tls.certificateOf(member.name()))
+                    .map(shown -> shown.getSerialNumber().toString(16));
         }
     }
 
