@@ -1,7 +1,5 @@
 package org.ftqueue.node;
 
-import org.ftqueue.wire.CertificateNote;
-import org.ftqueue.api.RevokedCertificate;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -14,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.ordering.raft.RaftEngine;
@@ -22,6 +21,7 @@ import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.CallerRules;
 import org.ftqueue.tls.Tls;
+import org.ftqueue.wire.CertificateNote;
 
 /**
  * Tells the TLS ports of a node who is a member and which certificates are revoked, and has their connections reviewed.

@@ -101,7 +101,9 @@ final class CertificateRecorder {
                 .filter(id -> !id.equals(identity.get().id()))
                 .flatMap(members::member);
         boolean unnoted = identity.get().isNamedBy(members)
-                && members.member(identity.get().id()).filter(this::showsUnnoted).isPresent();
+                && members.member(identity.get().id())
+                        .filter(this::showsUnnoted)
+                        .isPresent();
         return unnoted && leader.isPresent() ? ask(leader.get()).thenCompose(ignored -> DONE) : DONE;
     }
 

@@ -1,8 +1,7 @@
 package org.ftqueue.node;
 
-import org.ftqueue.api.RejectedException;
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.ClusterChange;
@@ -12,6 +11,7 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeInfo;
 import org.ftqueue.client.NodeProbe;
@@ -38,7 +38,13 @@ final class ClusterOperator implements ClusterChanges {
     private final Sockets sockets;
     private final EventThread timer;
 
-    ClusterOperator(NodeView view, GroupChanges group, LevelChange levels, CertificateRecorder certificates, BinaryServer clients, Sockets sockets) {
+    ClusterOperator(
+            NodeView view,
+            GroupChanges group,
+            LevelChange levels,
+            CertificateRecorder certificates,
+            BinaryServer clients,
+            Sockets sockets) {
         this.certificates = certificates;
         this.view = view;
         this.group = group;
@@ -126,8 +132,10 @@ final class ClusterOperator implements ClusterChanges {
                 return outcome;
             }
             String line = "the members were changed, but the certificates of a former member are not revoked yet";
-            return failure.get() instanceof Outcome.Rejected refusal && !refusal.reason().passing()
-                    ? Outcome.rejected(refusal.reason(), line + ": " + refusal.hint() + "; the leader then revokes them")
+            return failure.get() instanceof Outcome.Rejected refusal
+                            && !refusal.reason().passing()
+                    ? Outcome.rejected(
+                            refusal.reason(), line + ": " + refusal.hint() + "; the leader then revokes them")
                     : new Outcome.Unknown(line);
         });
     }

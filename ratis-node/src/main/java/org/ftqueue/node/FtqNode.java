@@ -307,8 +307,8 @@ public final class FtqNode implements AutoCloseable {
         KeyCheck keys = new KeyCheck(view, router);
         this.binary = new BinaryServer(view, router, this::carryOut, keys);
         this.certificates = new CertificateRecorder(engine, replica, identity, sockets, timer, events::warning);
-        this.operator =
-                new ClusterOperator(view, engine.changes(), new LevelChange(view, engine, sockets), certificates, binary, sockets);
+        this.operator = new ClusterOperator(
+                view, engine.changes(), new LevelChange(view, engine, sockets), certificates, binary, sockets);
         this.founder = new ClusterFounder(engine, view, config);
         ChatConnections chats = new ChatConnections(router, replica, passwords, Randomness.system(), clock);
         this.queues = new QueueWatch(view, replica, patience, clock, timer, background, bugs);

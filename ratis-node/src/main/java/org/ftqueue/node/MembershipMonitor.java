@@ -1,9 +1,5 @@
 package org.ftqueue.node;
 
-import org.ftqueue.wire.CertificateNote;
-import org.ftqueue.tls.CertificateName;
-import org.ftqueue.tls.Admission;
-import java.util.concurrent.atomic.AtomicReference;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -11,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -27,6 +24,9 @@ import org.ftqueue.env.Sockets;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.RaftStatus;
+import org.ftqueue.tls.Admission;
+import org.ftqueue.tls.CertificateName;
+import org.ftqueue.wire.CertificateNote;
 
 /**
  * What a running node finds out about its place in the cluster, and writes into its {@code node.json}. The log says which
@@ -172,7 +172,8 @@ final class MembershipMonitor {
                         sockets,
                         addressOf(member),
                         ANSWER_TIME,
-                        certificate -> certified.set(CertificateName.of(certificate).name()))
+                        certificate ->
+                                certified.set(CertificateName.of(certificate).name()))
                 .whenComplete((who, failure) -> thread.execute(() -> {
                     if (failure == null) {
                         introduced(member, who);

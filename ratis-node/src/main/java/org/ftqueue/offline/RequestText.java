@@ -1,6 +1,5 @@
 package org.ftqueue.offline;
 
-import org.ftqueue.wire.CertificateNote;
 import java.util.Optional;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
@@ -9,6 +8,7 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.edge.OperationName;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.wire.CertificateNote;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;

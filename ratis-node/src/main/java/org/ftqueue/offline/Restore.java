@@ -29,7 +29,7 @@ public final class Restore {
      * How the new cluster differs from the backup.
      *
      * @param paused whether all queues begin paused
-     * @param admin  a client that becomes admin if access control is on
+     * @param admin  a client that becomes admin; this turns access control on
      */
     public record Changes(boolean paused, Optional<String> admin) {
         public static final Changes NONE = new Changes(false, Optional.empty());
@@ -67,18 +67,25 @@ public final class Restore {
             state.restoredQueues().pauseAll();
             origin = derived(origin, "paused");
         }
+        boolean controlled = state.isAccessControlled();
         Optional<String> admin = changes.admin()
-                .filter(name -> state.forCaller(Identity.client(name)).adminRefusal() != null);
+                .filter(name ->
+                        !controlled || state.forCaller(Identity.client(name)).adminRefusal() != null);
         if (admin.isPresent()) {
-            var grant = new AccessCommand.Grant(
-                    new AccessGrant(admin.get(), Rights.of(Right.ADMIN), AccessGrant.EVERY_QUEUE));
-            if (state.changeRestoredAccess(Identity.node("restore"), AccessCodec.encode(grant))
-                    instanceof Outcome.Rejected refusal) {
-                throw new NodeStartException("'" + admin.get() + "' cannot become admin: " + refusal.hint());
-            }
+            makeAdmin(state, admin.get());
             origin = derived(origin, "admin " + admin.get());
         }
         return origin;
+    }
+
+    private static void makeAdmin(Replica state, String name) {
+        var grant = new AccessCommand.Grant(new AccessGrant(name, Rights.of(Right.ADMIN), AccessGrant.EVERY_QUEUE));
+        for (AccessCommand command : List.of(grant, new AccessCommand.Enable())) {
+            if (state.changeRestoredAccess(Identity.node("restore"), AccessCodec.encode(command))
+                    instanceof Outcome.Rejected refusal) {
+                throw new NodeStartException("'" + name + "' cannot become admin: " + refusal.hint());
+            }
+        }
     }
 
     private static UUID derived(UUID origin, String change) {

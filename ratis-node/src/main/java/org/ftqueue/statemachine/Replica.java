@@ -1,7 +1,5 @@
 package org.ftqueue.statemachine;
 
-import org.ftqueue.wire.CertificateNote;
-import org.ftqueue.api.RevokedCertificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -37,6 +35,7 @@ import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.Sight;
@@ -61,6 +60,7 @@ import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 import org.ftqueue.statemachine.queue.view.QueueListing;
 import org.ftqueue.statemachine.queue.view.SeenQueues;
+import org.ftqueue.wire.CertificateNote;
 
 /**
  * This node's copy of the replicated state, shared between the thread that applies entries and those that look at it.
@@ -513,7 +513,9 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     /** Executes a command of access control without a log entry, for a replica that no engine drives. */
     public synchronized Outcome changeRestoredAccess(Identity caller, byte[] command) {
-        return host.access().apply(Position.NONE, host.elapsedNanos(), Optional.of(caller), command);
+        Outcome outcome = host.access().apply(Position.NONE, host.elapsedNanos(), Optional.of(caller), command);
+        noteLevel();
+        return outcome;
     }
 
     /**

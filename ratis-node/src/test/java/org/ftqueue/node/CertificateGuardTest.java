@@ -1,10 +1,5 @@
 package org.ftqueue.node;
 
-import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.api.RevokedCertificate;
-import org.ftqueue.api.RejectedException;
-import java.util.stream.IntStream;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.certificate.TestCompany.QUEUES;
@@ -19,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.ftqueue.Slow;
@@ -31,6 +28,8 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Rights;
 import org.ftqueue.certificate.CertifiedKey;
 import org.ftqueue.certificate.TestCompany;
@@ -43,6 +42,7 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.offline.Recovery;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
+import org.ftqueue.wire.AccessCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -225,9 +225,8 @@ class CertificateGuardTest {
     }
 
     private List<String> revoked() {
-        Outcome list = admin.read(new AccessCommand.Query.RevokedCertificates())
-                .join()
-                .outcome();
+        Outcome list =
+                admin.read(new AccessCommand.Query.RevokedCertificates()).join().outcome();
         return AccessCodec.decodeRevokedCertificates(((Outcome.Applied) list).reply()).stream()
                 .map(RevokedCertificate::serialNumber)
                 .toList();

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
@@ -102,6 +103,25 @@ class RestoredNodesTest {
                 assertThat(Restore.of(newest, cluster.config(), PAUSED).clusterId())
                         .isNotEqualTo(id);
             }
+        }
+    }
+
+    /** The level of the old backup has no access control. */
+    @Test
+    void aRestoreKeepsAccessControlOffUnlessItGetsAnAdmin() throws Exception {
+        Path old = backup(false);
+        try (ThreeNodes cluster = new ThreeNodes(data, 1000);
+                OpenBackup kept = OpenBackup.of(old);
+                OpenBackup guarded = OpenBackup.of(old)) {
+            Restore.Changes withAdmin = new Restore.Changes(true, Optional.of("ann"));
+
+            assertThat(Restore.of(guarded, cluster.config(), withAdmin).clusterId())
+                    .isNotEqualTo(Restore.of(kept, cluster.config(), PAUSED).clusterId());
+            assertThat(kept.state().isAccessControlled()).isFalse();
+            assertThat(guarded.state().forCaller(Identity.client("ann")).adminRefusal())
+                    .isNull();
+            assertThat(guarded.state().forCaller(Identity.client("bob")).adminRefusal())
+                    .isNotNull();
         }
     }
 

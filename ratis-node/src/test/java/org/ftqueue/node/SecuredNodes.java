@@ -1,11 +1,10 @@
 package org.ftqueue.node;
 
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.ftqueue.FreePorts;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
@@ -151,7 +151,8 @@ final class SecuredNodes implements AutoCloseable {
             stop(id);
         }
         Path data = config().dataOf(id);
-        assertThat(data.toFile().renameTo(directory.resolve("lost" + ++lostDisks).toFile()))
+        assertThat(data.toFile()
+                        .renameTo(directory.resolve("lost" + ++lostDisks).toFile()))
                 .isTrue();
     }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.ftqueue.wire.Golden;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
@@ -23,6 +22,7 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.CertificateNote;
 import org.ftqueue.wire.CertificateNote.Certificate;
 import org.ftqueue.wire.CertificateNote.Standing;
+import org.ftqueue.wire.Golden;
 import org.ftqueue.wire.WireWriter;
 import org.junit.jupiter.api.Test;
 

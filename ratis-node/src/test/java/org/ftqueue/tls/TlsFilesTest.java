@@ -286,4 +286,11 @@ class TlsFilesTest {
             assertThatThrownBy(() -> node(files).judge(chain)).hasMessage(fault);
         }
     }
+
+    @Test
+    void theCertificateOfATrustedCaIsNoClientCertificate() throws Exception {
+        Tls node = node(TestCompany.write(directory, TestCompany.node(QUEUES, "n1"), QUEUES));
+
+        assertThatThrownBy(() -> node.judge(QUEUES.identity().certificate())).hasMessageContaining("another purpose");
+    }
 }

@@ -1,6 +1,5 @@
 package org.ftqueue.wire;
 
-import org.ftqueue.api.NodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -12,6 +11,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;

@@ -358,7 +358,8 @@ class OutputContractIT {
         assertThat(ended.code()).as(ended.err()).isZero();
         if (!format.contains("table")) {
             // Each row names its cluster, so that 'local start' changes the current one now and then, and says so.
-            assertThat(ended.err()).matches("(commands now go to [^\n]*\n)?(console: http[^\n]*\nsqs: http[^\n]*\n)?");
+            assertThat(ended.err().replaceFirst("ftq: warning: access control is off[^\n]*\n", ""))
+                    .matches("(commands now go to [^\n]*\n)?(console: http[^\n]*\nsqs: http[^\n]*\n)?");
         }
         assertThat(ended.out()).doesNotContain("\u001b");
         return ended;

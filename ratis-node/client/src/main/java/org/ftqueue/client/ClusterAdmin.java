@@ -1,6 +1,5 @@
 package org.ftqueue.client;
 
-import org.ftqueue.tls.Admission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +27,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.env.Clock;
+import org.ftqueue.tls.Admission;
 import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.StatusCodec;
 
@@ -108,8 +108,7 @@ public final class ClusterAdmin {
                 Optional<String> revocation = Admission.revocationIn(String.valueOf(silent.getMessage()));
                 if (revocation.isPresent()) {
                     throw new RejectedException(
-                            Reason.NOT_JOINING,
-                            "the node at " + address + " cannot be added: " + revocation.get());
+                            Reason.NOT_JOINING, "the node at " + address + " cannot be added: " + revocation.get());
                 }
                 if (silent.getCause() instanceof RejectedException refusal) {
                     why += ": " + refusal.getMessage();

@@ -12,6 +12,7 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.env.Clock;
+import org.ftqueue.tls.Admission;
 
 /**
  * Asks the nodes of one cluster for their status, and finds the way to each. Blocking; not thread-safe.
@@ -141,7 +142,7 @@ public final class ClusterProbe {
         return race(address, Optional.empty());
     }
 
-    /** Completes with the first answer on either way, or with the relay's failure once both have failed. */
+    /** Completes with the first answer on either way, or once both have failed with the relay's failure, unless a certificate is revoked. */
     private CompletableFuture<NodeProbe.Report> race(NodeAddress address, Optional<NodeId> id) {
         CompletableFuture<NodeProbe.Report> direct = askExactly(address, id, timeout);
         Optional<NodeAddress> entry = entry(id);
@@ -163,7 +164,9 @@ public final class ClusterProbe {
                 .thenAccept(first::complete)
                 .exceptionally(failure -> {
                     direct.thenAccept(first::complete).exceptionally(alsoFailed -> {
-                        first.completeExceptionally(failure);
+                        boolean revoked = Admission.revocationIn(String.valueOf(alsoFailed.getMessage()))
+                                .isPresent();
+                        first.completeExceptionally(revoked ? alsoFailed : failure);
                         return null;
                     });
                     return null;

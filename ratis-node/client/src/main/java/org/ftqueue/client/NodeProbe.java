@@ -1,6 +1,5 @@
 package org.ftqueue.client;
 
-import java.util.function.Consumer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessRules;

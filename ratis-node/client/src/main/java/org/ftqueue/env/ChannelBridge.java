@@ -1,6 +1,5 @@
 package org.ftqueue.env;
 
-import java.security.cert.X509Certificate;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -12,6 +11,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.AttributeKey;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.Caller;

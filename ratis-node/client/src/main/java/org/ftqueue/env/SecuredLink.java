@@ -1,6 +1,5 @@
 package org.ftqueue.env;
 
-import javax.net.ssl.SSLSession;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -10,6 +9,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.security.cert.CertificateException;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
 import org.ftqueue.tls.Tls;
 
 /** One connection to a node with TLS, until that node has proved who it is. A connection whose handshake fails is closed. */

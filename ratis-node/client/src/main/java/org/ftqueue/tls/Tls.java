@@ -412,6 +412,7 @@ public final class Tls {
         Optional<String> fault = now.trust()
                 .fault(chain)
                 .filter(byMachine -> !isValidAtCorrectedTime(now.trust(), chain))
+                .or(() -> now.trust().anchorUsageFault(chain))
                 .or(() -> admission.revocation(chain));
         if (fault.isPresent()) {
             throw new CertificateException(fault.get());

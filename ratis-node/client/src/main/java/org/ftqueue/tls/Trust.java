@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks certificate chains against trust anchors, with the JDK's PKIX trust manager (RFC 5280). A client's certificate must
@@ -37,7 +38,11 @@ final class Trust {
     /** The key exchange that the JDK names for TLS 1.3. It requires the key usage digitalSignature. */
     private static final String KEY_EXCHANGE = "UNKNOWN";
 
+    private static final int DIGITAL_SIGNATURE = 0;
     private static final int KEY_CERT_SIGN = 5;
+    private static final String ANY_PURPOSE = "2.5.29.37.0";
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
     private final List<X509Certificate> anchors;
 
@@ -72,6 +77,25 @@ final class Trust {
             passed.add(List.copyOf(chain));
         }
         return fault;
+    }
+
+    /** Returns why a peer is refused that presents a trusted CA's certificate as its own. The JDK checks no key usage of those. */
+    Optional<String> anchorUsageFault(List<X509Certificate> chain) {
+        X509Certificate own = chain.get(0);
+        if (!anchors.contains(own)) {
+            return Optional.empty();
+        }
+        boolean node = CertificateName.of(own).role() == CertificateName.Role.NODE;
+        try {
+            List<String> purposes = own.getExtendedKeyUsage();
+            boolean signs = own.getKeyUsage() == null || own.getKeyUsage()[DIGITAL_SIGNATURE];
+            boolean allowed = purposes == null
+                    || purposes.contains(ANY_PURPOSE)
+                    || (purposes.contains(CLIENT_AUTH) && (!node || purposes.contains(SERVER_AUTH)));
+            return signs && allowed ? Optional.empty() : Optional.of(usageFault(chain, node, "it is a trusted CA's"));
+        } catch (CertificateException e) {
+            return Optional.of(usageFault(chain, node, e.getMessage()));
+        }
     }
 
     /** Returns which certificate of the chain has expired or is not valid yet; empty if none. */
@@ -113,7 +137,7 @@ final class Trust {
             Throwable cause = e.getCause();
             return anchorFault(chain)
                     .or(() -> cause == null
-                            ? Optional.of(usageFault(chain, node, e))
+                            ? Optional.of(usageFault(chain, node, e.getMessage()))
                             : dateFault(chain, now).or(() -> Optional.of(issuerFault(chain, cause))));
         } catch (GeneralSecurityException e) {
             return Optional.of(subject(chain) + " cannot be checked: " + e.getMessage());
@@ -148,9 +172,9 @@ final class Trust {
         return (X509TrustManager) factory.getTrustManagers()[0];
     }
 
-    private static String usageFault(List<X509Certificate> chain, boolean node, CertificateException failure) {
+    private static String usageFault(List<X509Certificate> chain, boolean node, @Nullable String detail) {
         return subject(chain) + " was issued for another purpose ("
-                + CertificateName.shown(String.valueOf(failure.getMessage()))
+                + CertificateName.shown(String.valueOf(detail))
                 + "); it needs a new one with the key usages digitalSignature" + (node ? ", serverAuth" : "")
                 + " and clientAuth";
     }

@@ -145,7 +145,8 @@ public final class GroupChanges {
                         .findFirst();
     }
 
-    private CompletableFuture<Outcome> nextStep(MemberSteps steps, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
+    private CompletableFuture<Outcome> nextStep(
+            MemberSteps steps, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
         Membership now = context.membership();
         RaftStatus raft = context.status();
         Optional<Outcome> refusal = refusal(steps.change(), now, raft);
@@ -177,7 +178,10 @@ public final class GroupChanges {
     }
 
     /** The only caller of Ratis' change of members. Ratis refuses a step if the members are no longer those that it was made for. */
-    private CompletableFuture<Outcome> take(ClusterChange.Members step, MemberSteps steps, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
+    private CompletableFuture<Outcome> take(
+            ClusterChange.Members step,
+            MemberSteps steps,
+            Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
         asked.add(step);
         return ratis.members(step.before(), step.after())
                 .whenComplete((failure, never) -> asked.remove(step))
@@ -188,7 +192,8 @@ public final class GroupChanges {
     }
 
     /** Leaves Ratis' thread, which holds the division's monitor. NO_LEADER would tell the caller that nothing has changed. */
-    private CompletableFuture<Outcome> secondStep(MemberSteps steps, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
+    private CompletableFuture<Outcome> secondStep(
+            MemberSteps steps, Supplier<CompletableFuture<Optional<Outcome>>> precondition) {
         Outcome unfinished = new Outcome.Unknown("the replacement is half done, and the next leader must finish it");
         return CompletableFuture.completedFuture(steps.change())
                 .thenComposeAsync(change -> change(change, precondition), timer)

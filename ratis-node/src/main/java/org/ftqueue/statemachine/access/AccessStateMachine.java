@@ -1,12 +1,10 @@
 package org.ftqueue.statemachine.access;
 
-import org.ftqueue.wire.CertificateNote;
-import org.ftqueue.api.RevokedCertificate;
-import java.util.Map;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,6 +22,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail.LockedOut;
 import org.ftqueue.api.RejectionHints;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.machine.LevelRule;
@@ -31,6 +30,7 @@ import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.machine.TextSize;
 import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.wire.CertificateNote;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.level.CommandLevels;
 
@@ -70,7 +70,12 @@ public final class AccessStateMachine {
 
     /** Returns the bytes of heap that grants, keys and revocations take. */
     public long heldBytes() {
-        return grantHeapBytes + keys.heapBytes() + revocations.heapBytes() + chat.heapBytes() + lockouts.heapBytes() + nodes.heapBytes();
+        return grantHeapBytes
+                + keys.heapBytes()
+                + revocations.heapBytes()
+                + chat.heapBytes()
+                + lockouts.heapBytes()
+                + nodes.heapBytes();
     }
 
     /** Returns who may chat. */

@@ -1,10 +1,10 @@
 package org.ftqueue.statemachine.access;
 
-import java.util.Map;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

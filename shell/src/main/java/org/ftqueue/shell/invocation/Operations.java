@@ -213,6 +213,11 @@ public final class Operations {
         return await(client.read(query));
     }
 
+    /** The same for access control. */
+    Done readNow(AccessCommand.Query query) {
+        return await(client.read(query));
+    }
+
     /** Reads what the connected node has, to explain another answer. It adds nothing to the log. */
     public Done glance(Query query) {
         return await(client.staleRead(query));

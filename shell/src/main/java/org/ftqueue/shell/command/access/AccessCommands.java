@@ -9,6 +9,7 @@ import org.ftqueue.api.RejectionDetail.LockedOut;
 import org.ftqueue.api.RejectionHints;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.AccessState;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Command;
         name = "access",
         description = {
             "Manage access control: rights, access keys and revoked certificates.",
-            "Access control is off in a new cluster: every client that can connect may do everything.",
+            "A new cluster with TLS has access control, and the client 'admin' is its admin.",
             "A client is identified by the name in its certificate, or the name of its access key."
         },
         footer = {
@@ -42,8 +43,7 @@ import picocli.CommandLine.Command;
             "",
             "To begin:",
             "  ftq access grant ann admin",
-            "  ftq access grant billing push,take 'invoice*'",
-            "  ftq access enable"
+            "  ftq access grant billing push,take 'invoice*'"
         })
 @Subcommands({
     AccessShow.class,
@@ -101,12 +101,19 @@ public final class AccessCommands extends CommandGroup {
 
     /** Sends a grant or a revocation of the right to chat, and prints it as one of another right. */
     static ExitCode changeChat(Invocation shell, String name, Function<String, AccessCommand> command) {
-        return change(
+        return changeRights(
                 shell,
                 Invocation.checked(() -> command.apply(name)),
                 Field.notPlain("name", name),
                 Field.notPlain("rights", ChatRules.RIGHT),
                 Field.notPlain("pattern", AccessGrant.EVERY_QUEUE));
+    }
+
+    /** Sends a grant or a revocation of rights, which is stored also while access control is off. */
+    static ExitCode changeRights(Invocation shell, AccessCommand command, Field... fields) {
+        ExitCode code = change(shell, command, fields);
+        AccessState.warnIfOff(shell);
+        return code;
     }
 
     static ExitCode change(Invocation shell, AccessCommand command, Field... fields) {

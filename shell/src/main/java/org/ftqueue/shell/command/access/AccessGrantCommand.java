@@ -61,7 +61,7 @@ final class AccessGrantCommand extends ShellCommand {
         }
         String queues = pattern == null ? AccessGrant.EVERY_QUEUE : pattern;
         AccessGrant grant = Invocation.checked(() -> new AccessGrant(name, rights, queues));
-        return AccessCommands.change(
+        return AccessCommands.changeRights(
                 shell,
                 new AccessCommand.Grant(grant),
                 Field.notPlain("name", name),

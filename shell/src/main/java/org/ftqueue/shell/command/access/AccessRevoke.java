@@ -50,7 +50,7 @@ final class AccessRevoke extends ShellCommand {
         }
         Rights rights = RightWords.parse(words);
         Optional<String> queues = Optional.ofNullable(pattern);
-        return AccessCommands.change(
+        return AccessCommands.changeRights(
                 shell,
                 Invocation.checked(() -> new AccessCommand.Revoke(name, rights, queues)),
                 Field.notPlain("name", name),

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.node.backup.OpenBackup;
@@ -60,6 +61,15 @@ final class BackupRestore extends ShellCommand {
     @Mixin
     private PauseOption pause;
 
+    @Option(
+            names = "--admin",
+            paramLabel = "CLIENT",
+            description = "Make this client an admin of the new cluster, and turn access control on. Needs TLS.")
+    private String admin;
+
+    @Option(names = "--insecure", description = "Restore a backup without access control into a cluster with TLS.")
+    private boolean insecure;
+
     /** Has no effect: each restore gives out other numbers by itself. */
     @Option(names = "--attempt", paramLabel = "N", hidden = true)
     private long attempt;
@@ -85,6 +95,16 @@ final class BackupRestore extends ShellCommand {
                 });
     }
 
+    private void requireAdmin(ClusterConfig config) {
+        if (!Identity.isName(admin)) {
+            throw Failure.usage("--admin takes the name of a client, as in its certificate");
+        }
+        if (!config.isSecured()) {
+            throw Failure.configuration(
+                    "access control needs TLS; set tls.certificate in " + configuration + ", with tls.mode required");
+        }
+    }
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
         boolean paused = pause.pauses();
@@ -92,9 +112,17 @@ final class BackupRestore extends ShellCommand {
         NodeId node = Invocation.checked(() -> NodeId.parse(id));
         ClusterConfig config = overrides.read(configuration, shell).config();
         SetOption.requireNode(config, node, configuration);
+        if (admin != null) {
+            requireAdmin(config);
+        }
         ClusterSeed cluster;
         Optional<Instant> date;
         try (OpenBackup backup = OpenBackup.of(file)) {
+            if (!backup.state().isAccessControlled() && config.tls().isPresent() && admin == null && !insecure) {
+                throw Failure.configuration("access control is off in " + file + ", so every client with a certificate"
+                        + " could do everything; on every node, add '--admin admin' to turn it on with that client as"
+                        + " its admin, or add --insecure to leave it off");
+            }
             if (backup.state().isAccessControlled() && !config.isSecured()) {
                 shell.output()
                         .remark("ftq: warning: access control is on in " + file
@@ -104,7 +132,7 @@ final class BackupRestore extends ShellCommand {
             date = RestoreNotes.date(backup.state());
             List<String> notes = RestoreNotes.of(backup.state(), Instant.now());
             List<String> steps = RestoreNotes.steps(backup.state(), paused);
-            cluster = Restore.of(backup, config, new Restore.Changes(paused, Optional.empty()));
+            cluster = Restore.of(backup, config, new Restore.Changes(paused, Optional.ofNullable(admin)));
             requireNotBegun(cluster, config);
             cluster.writeTo(config.dataOf(node), node);
             if (!shell.output().format().isData()) {

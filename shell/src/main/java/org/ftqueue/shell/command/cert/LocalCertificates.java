@@ -47,6 +47,15 @@ public final class LocalCertificates {
         complete(directory, authority, ClusterChoice.USER, Identities.client(cluster.name(), ClusterChoice.USER));
     }
 
+    /** Deletes the revoked certificate of a node that has left, if {@link #complete} can make another for the next node with its id. */
+    public static void discard(LocalCluster cluster, NodeId id) throws IOException {
+        CertificateDirectory directory =
+                new CertificateDirectory(cluster.directory().certificates());
+        if (cluster.keepsCertificates() && Files.exists(directory.file(CertificateDirectory.AUTHORITY))) {
+            Files.deleteIfExists(directory.file(id.value()));
+        }
+    }
+
     private static void complete(
             CertificateDirectory directory, CertificateAuthority authority, String name, Profile profile)
             throws IOException {

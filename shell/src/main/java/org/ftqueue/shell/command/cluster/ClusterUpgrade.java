@@ -8,12 +8,14 @@ import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.AccessState;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
         name = "upgrade",
@@ -21,14 +23,25 @@ import picocli.CommandLine.Command;
             "Finalize an upgrade: enable the features of the version that all nodes now run.",
             "Prints the cluster's level. Nodes can roll back to the previous version before this command, but",
             "not after it.",
-            "Fails while a node runs an earlier version or is unreachable. Running it again changes nothing."
+            "Fails while a node runs an earlier version or is unreachable, or if the cluster has TLS and no",
+            "access control. Running it again changes nothing."
         },
         footer = {"", "Examples:", "  ftq cluster upgrade", "  ftq cluster status      show the level and the versions"
         })
 final class ClusterUpgrade extends ShellCommand {
+    @Option(names = "--insecure", description = "Also upgrade a cluster that has TLS and no access control.")
+    private boolean insecure;
+
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
         var cluster = shell.raftCluster("'cluster upgrade'");
+        if (!insecure && cluster.nodes().get(0).tls().isPresent() && !AccessState.isOn(shell)) {
+            throw new Failure(
+                    ExitCode.REJECTED,
+                    "this cluster has TLS but no access control, so every client with a certificate or key may do"
+                            + " everything; grant each client its rights and run 'ftq access enable' first, or add"
+                            + " --insecure to leave it off");
+        }
         Level level = new ClusterAdmin(cluster.nodes(), shell.deadline()).upgrade();
         if (Level.NEWEST.isAbove(level)) {
             UnfinishedUpgrade.refuse(level, shell.view());

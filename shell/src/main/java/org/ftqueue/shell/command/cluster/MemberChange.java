@@ -17,6 +17,7 @@ import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.NodeRoles;
 import org.ftqueue.shell.invocation.PartialWork;
+import org.ftqueue.tls.Tls;
 
 /** One change of the members of a cluster, from what they are now to when the new ones are in force. */
 public final class MemberChange {
@@ -74,8 +75,16 @@ public final class MemberChange {
 
     /** Returns when the one has gone and the other votes. */
     public Membership carryOut(Optional<Member> leaving, Optional<Member> joining, boolean force) {
-        return new PartialWork(shell)
+        Optional<Tls> tls = cluster.nodes().get(0).tls();
+        leaving.map(Member::id)
+                .filter(id -> !joining.map(Member::id).equals(Optional.of(id)))
+                .ifPresent(id -> LeavingCertificates.requireOtherIdentity(tls, id));
+        Membership now = new PartialWork(shell)
                 .run(failure -> position(failure, leaving, joining), () -> change(leaving, joining, force));
+        if (tls.isPresent()) {
+            leaving.ifPresent(left -> LeavingCertificates.report(left, shell));
+        }
+        return now;
     }
 
     /** The leader goes on with a step that it has begun, so only the cluster knows the position. */

@@ -46,7 +46,8 @@ final class MemberCommands {
             name = "remove",
             description = {
                 "Remove a running or dead node from the cluster.",
-                "A leader transfers leadership first. The removed node's process exits.",
+                "A leader transfers leadership first.",
+                "The removed node's process exits, and its certificates are revoked.",
                 "Fails if too few of the remaining nodes store new entries for a quorum. With --force it proceeds,",
                 "and the cluster is unavailable until they do."
             },
@@ -76,6 +77,7 @@ final class MemberCommands {
             description = {
                 "Replace a member with a node that was started with --join.",
                 "Use it for a node that lost its disk or will not return. The new node may reuse the old id.",
+                "The certificates of the old node are revoked, except one that the new node presents.",
                 "It adds and removes in two steps. If it is interrupted, run it again with the id of the old node."
             },
             footer = {

@@ -84,5 +84,6 @@ final class LocalMembers {
         cluster.stop(List.of(id));
         cluster.forget(id);
         cluster.directory().delete(id);
+        LocalCertificates.discard(cluster, id);
     }
 }

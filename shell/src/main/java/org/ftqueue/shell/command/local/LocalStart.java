@@ -80,7 +80,7 @@ final class LocalStart extends ShellCommand {
 
     @Option(
             names = "--tls",
-            description = "Enable TLS, and create certificates in DIR/certs. Your client certificate is --certificate "
+            description = "Enable TLS, and access control in a new cluster. Its admin is --certificate "
                     + "DIR/certs/admin.pem.")
     private boolean tls;
 
@@ -148,6 +148,10 @@ final class LocalStart extends ShellCommand {
         return ExitCode.APPLIED;
     }
 
+    private boolean hasTls() {
+        return tls || set.flags().stream().anyMatch(flag -> flag.startsWith("tls.certificate="));
+    }
+
     private LocalSettings settings(Predicate<String> wanted) {
         List<String> flags = new ArrayList<>(set.flags());
         if (transport != null) {
@@ -194,6 +198,9 @@ final class LocalStart extends ShellCommand {
                 tls = true;
                 notes.add("access control is on, so this cluster has TLS; your client '" + ClusterChoice.USER
                         + "' is admin in it");
+            } else if (hasTls()) {
+                notes.add("this cluster has TLS, so access control is turned on; your client '" + ClusterChoice.USER
+                        + "' is admin in it");
             }
             LocalCluster cluster = openOrCreate(path, Optional.of(state), shell);
             if (!shell.output().format().isData()) {
@@ -215,7 +222,8 @@ final class LocalStart extends ShellCommand {
                     ? cluster.writeTo(
                             directory,
                             state.get(),
-                            new Restore.Changes(pause.pauses(), Optional.of(ClusterChoice.USER)))
+                            new Restore.Changes(
+                                    pause.pauses(), hasTls() ? Optional.of(ClusterChoice.USER) : Optional.empty()))
                     : cluster.writeTo(directory);
         }
         if (state.isPresent()) {

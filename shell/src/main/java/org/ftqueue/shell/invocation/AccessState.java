@@ -1,0 +1,44 @@
+package org.ftqueue.shell.invocation;
+
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.Reason;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.wire.AccessCodec;
+
+/** Whether the chosen cluster enforces rights. */
+public final class AccessState {
+    private AccessState() {}
+
+    /**
+     * Asks the cluster, and blocks. At level 1 it has no access control.
+     *
+     * @throws Failure if it does not answer
+     */
+    public static boolean isOn(Invocation shell) {
+        try {
+            return AccessCodec.decodeRules(new Operations(shell)
+                            .readNow(new AccessCommand.Query.Show())
+                            .applied()
+                            .reply())
+                    .enabled();
+        } catch (Failure failure) {
+            if (failure.isRejected(Reason.NOT_YET)) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /** Says on standard error, in every format, if a change of rights has no effect. Does not fail, since the change is made. */
+    public static void warnIfOff(Invocation shell) {
+        try {
+            if (!isOn(shell)) {
+                shell.output()
+                        .remark("ftq: warning: access control is off, so this has no effect, and every client may do"
+                                + " everything; with TLS, 'ftq access enable' turns it on");
+            }
+        } catch (Failure unanswered) {
+            shell.output().remark("cannot tell whether access control is on: " + unanswered.getMessage());
+        }
+    }
+}
