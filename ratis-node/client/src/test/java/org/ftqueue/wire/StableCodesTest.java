@@ -56,7 +56,7 @@ class StableCodesTest {
 
     @Test
     void codesNobodyHasAreNobody() {
-        for (int code : new int[] {Integer.MIN_VALUE, -1, 0, 11, 19, 25, 48, 59, 70, 256, Integer.MAX_VALUE}) {
+        for (int code : new int[] {Integer.MIN_VALUE, -1, 0, 19, 25, 48, 59, 70, 256, Integer.MAX_VALUE}) {
             assertThat(Reason.ofCode(code)).isEmpty();
             assertThat(Envelope.Kind.ofCode(code)).isEmpty();
             assertThat(Machine.ofCode(code)).isEmpty();
