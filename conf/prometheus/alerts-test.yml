@@ -327,7 +327,7 @@ tests:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
             exp_annotations:
               summary: 'The certificate of n1:7301 expires in 9d 23h 55m 0s'
-              description: 'Renew it with ''ftq cert renew''; the node reads the new file without a restart.'
+              description: 'Renew it with ''ftq init'' and ''ftq node install'', or with ''ftq cert renew''; the node reads the new file without a restart.'
       - {eval_time: 15m, alertname: FtqueueCertificateEnds, exp_alerts: []}
   - interval: 1m
     input_series:

@@ -107,7 +107,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
-          description: Renew it with 'ftq cert renew'; the node reads the new file without a restart.
+          description: Renew it with 'ftq init' and 'ftq node install', or with 'ftq cert renew'; the node reads the new file without a restart.
 
       - alert: FtqueueCertificateRenewalRefused
         expr: ftqueue_certificate_renewal_refused == 1

@@ -50,6 +50,8 @@ class InstalledPackageIT {
             mkdir /opt/queue
             tar -xf ftqueue-*.tar.gz -C /opt/queue --strip-components 1 --no-same-owner
             /opt/queue/bin/ftq node install prod/n1.bundle --backups /tmp/backups || echo "refused with $?"
+            perl -MIO::Socket -e '$^F = 9; $port = IO::Socket::INET->new(LocalPort => 7301, Listen => 1, ReuseAddr => 1) or die; exec @ARGV' \\
+              /opt/queue/bin/ftq node install prod/n1.bundle || true
             /opt/queue/bin/ftq node install prod/n1.bundle
             test ! -e /var/lib/ftqueue/n1/node.json
             """;
@@ -110,6 +112,7 @@ class InstalledPackageIT {
                 .containsSubsequence("hello", "world");
         assertThat(output)
                 .contains("refused with 7")
+                .anyMatch(line -> line.startsWith("ftq: cannot listen on 0.0.0.0:7301"))
                 .anyMatch(line -> line.startsWith("n1 has no data, and founds no cluster."))
                 .anyMatch(line -> line.startsWith("ftqueue: no node runs yet."))
                 .anyMatch(line -> line.startsWith("ftqueue: /var/lib/ftqueue stays"))

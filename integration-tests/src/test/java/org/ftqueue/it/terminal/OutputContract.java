@@ -107,6 +107,8 @@ final class OutputContract {
             Map.entry("node start", "ReadmeIT"),
             Map.entry("backup restore", "BackupIT"),
             Map.entry("recover", "BackupIT"),
+            Map.entry("init", "InstalledPackageIT"),
+            Map.entry("node install", "InstalledPackageIT"),
             Map.entry("node readdress", "IdentityIT"),
             Map.entry("access enable", "AccessIT"),
             Map.entry("access revoke-key", "AccessIT"),

@@ -334,6 +334,10 @@ class OutputContractIT {
         checkJson("log verify", data);
         checkJson("log repair", data);
         checkJson("recover", data);
+        checkJson("init", "prod --hosts a.example --out " + alone() + "/prod");
+        JsonNames.check(
+                "node install",
+                ftq.done(words("node install " + alone() + "/prod/n1.bundle -o json --dir " + alone() + "/machine")));
         checkJson("node readdress", "--config " + config + " --id n1 --set nodes.n1.raft=9");
         ftq.done(words("local start"));
     }

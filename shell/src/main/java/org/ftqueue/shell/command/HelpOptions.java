@@ -29,8 +29,13 @@ final class HelpOptions {
 
     /** Told in full by the help of the root, where there is room to read them. */
     private static String others(Help help) {
-        boolean local = help.commandSpec().parent() != null
-                && LOCAL_COMMANDS.contains(help.commandSpec().parent().name());
+        String name = help.commandSpec().qualifiedName();
+        if (name.equals("ftq init")) {
+            return String.format("%nGlobal options (see 'ftq --help'):%n  -o FORMAT%n");
+        }
+        boolean local = name.equals("ftq node install")
+                || (help.commandSpec().parent() != null
+                        && LOCAL_COMMANDS.contains(help.commandSpec().parent().name()));
         return String.format(
                 "%nGlobal options (see 'ftq --help'):%n%s%n", local ? OF_LOCAL_COMMANDS : OF_EVERY_COMMAND);
     }

@@ -50,7 +50,7 @@ record CertificateCheck(TlsFiles file, Instant now) implements Check {
         String whose = CertificateName.of(identity.certificate()).toString();
         String renew = "'ftq cert renew "
                 + ShellWord.of(file.certificate().path().map(Object.class::cast).orElse("FILE"))
-                + "' on the machine with the CA's key, or ask the issuing CA to renew it";
+                + "' on the machine with the CA's key, or ask the issuing CA to renew it; for a bundle, repeat 'ftq init' and 'ftq node install'";
         if (now.isAfter(end)) {
             return failed("the certificate of " + whose + " expired on " + end, renew);
         }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.FileAccess;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -188,12 +189,35 @@ final class SystemdMachine implements Machine {
     @Override
     public void start(NodeConfig node, boolean restart) throws IOException, InterruptedException {
         String service = service(node.id());
+        if (restart) {
+            run("systemctl", "stop", service);
+        }
+        if (!isActive(service)) {
+            requireFreePorts(node);
+        }
         run("systemctl", "enable", service);
-        run("systemctl", restart ? "restart" : "start", service);
+        run("systemctl", "start", service);
         if (Files.exists(BACKUP_SETTINGS)) {
             run("systemctl", "enable", "--now", "ftq-backup.timer");
         }
         awaitPort(node, service);
+    }
+
+    private boolean isActive(String service) throws IOException, InterruptedException {
+        return succeeds("systemctl", "is-active", "--quiet", service);
+    }
+
+    /** Another process on the node's port would pass for the node. */
+    private static void requireFreePorts(NodeConfig node) {
+        try {
+            for (int port :
+                    List.of(node.raftPort(), node.binaryPort(), node.httpPort().orElse(node.binaryPort()))) {
+                ServerSockets.requireFree(node.bind(), port);
+            }
+        } catch (IOException e) {
+            throw Failure.configuration(e.getMessage() + "; stop the process that has this port, such as a cluster of"
+                    + " 'ftq local', and repeat this command");
+        }
     }
 
     private static String service(NodeId node) {
@@ -204,7 +228,7 @@ final class SystemdMachine implements Machine {
     private void awaitPort(NodeConfig node, String service) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         String log = "; 'journalctl -u " + service + "' shows the cause";
-        while (succeeds("systemctl", "is-active", "--quiet", service)) {
+        while (isActive(service)) {
             if (listens(node)) {
                 return;
             }
