@@ -125,6 +125,7 @@ class RestoreDrillIT {
         Awaitility.await("all nodes").atMost(TIMEOUT).untilAsserted(() -> ftq("cluster verify"));
         type(": > /etc/ftqueue/node.env");
         ftq("access grant worker take imports");
+        ftq("invite prometheus --role monitor --out " + root.resolve("prometheus.context"));
     }
 
     private void fill() {
@@ -159,8 +160,8 @@ class RestoreDrillIT {
     }
 
     private String metrics() throws IOException {
-        return type(
-                "curl -sS --noproxy '*' --cacert /etc/ftqueue/certs/authority.pem " + String.join(" ", metricsPages));
+        return type("curl -sS --noproxy '*' --cacert prometheus.crt --oauth2-bearer $(cat prometheus.key) "
+                + String.join(" ", metricsPages));
     }
 
     /** Returns the highest value among the nodes. */
