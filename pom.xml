@@ -101,7 +101,7 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Tests inherit no language, encoding, time zone or cluster. On macOS, Java does not take the language from LC_ALL. -->
     <test.jvm.locale>-Duser.language=en -Duser.country= -Dfile.encoding=UTF-8</test.jvm.locale>
-    <test.hidden.variables>LANGUAGE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,NO_COLOR,COLUMNS,FTQ_ACCESS_KEY,FTQ_AUTHORITY,FTQ_CERTIFICATE,FTQ_CLI_OPTS,FTQ_CLUSTER_NAME,FTQ_CONNECT,FTQ_DATA,FTQ_DATABASE_PASSWORD,FTQ_DATABASE_URL,FTQ_NODE_OPTS,FTQ_PASSWORD,FTQ_PRIVATE_KEY,FTQ_PROFILE,FTQ_TOKEN</test.hidden.variables>
+    <test.hidden.variables>LANGUAGE,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,NO_COLOR,COLUMNS,FTQ_ACCESS_KEY,FTQ_AUTHORITY,FTQ_CERTIFICATE,FTQ_CLI_OPTS,FTQ_CLUSTER_NAME,FTQ_CONNECT,FTQ_CONTEXT,FTQ_DATA,FTQ_DATABASE_PASSWORD,FTQ_DATABASE_URL,FTQ_NODE_OPTS,FTQ_PASSWORD,FTQ_PRIVATE_KEY,FTQ_PROFILE,FTQ_TOKEN</test.hidden.variables>
     <!-- Options that bin/ftq, too, gives to a newer JVM; a profile sets them. -->
     <test.jvm.access/>
     <!-- The profile "coverage" sets it. -->

@@ -10,6 +10,7 @@ from pathlib import Path
 SOURCE = Path(__file__).resolve().parents[1] / "src"
 REPOSITORY = SOURCE.parents[2]
 sys.path.insert(0, str(SOURCE))
+os.environ.pop("FTQ_CONTEXT", None)  # It may be production.
 logging.getLogger("ftqueue").addHandler(logging.NullHandler())
 
 #: Seconds after which a test gives up. No test waits for that long unless it fails.

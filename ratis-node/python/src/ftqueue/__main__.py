@@ -35,7 +35,7 @@ def _load(target: str, parser: ArgumentParser) -> Tasks:
 
 def _main() -> int:
     parser = ArgumentParser(prog="python -m ftqueue")
-    summary = "Runs the tasks of a module until SIGTERM or Ctrl-C. The cluster is FTQ_CONNECT, or the current one of ftq."
+    summary = "Runs the tasks of a module until SIGTERM or Ctrl-C. The cluster is FTQ_CONTEXT, FTQ_CONNECT, or the local one."
     work = parser.add_subparsers(required=True, metavar="COMMAND").add_parser("work", help="run tasks", description=summary)
     work.add_argument("target", metavar="MODULE:tasks", help="a module, and its variable that holds the Tasks")
     _work_command.add_flags(work)

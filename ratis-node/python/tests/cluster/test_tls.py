@@ -76,13 +76,25 @@ class TlsTest(WithNodes):
         self.connect(self.address, authority=self.authority, access_key=self.key).push(self.jobs, "a")
         file = Path.home() / "bob.key"
         file.write_text(self.key + "\n", "utf-16")
-        ftq("use", self.address, "--authority", self.authority, "--access-key", file)
+        ftq("use", self.address, "--authority", self.authority, "--access-key", file, "--as", "bob")
         self.addCleanup(ftq, "use", self.directory)
-        bob = self.connect()
+        self.assertRaisesRegex(ValueError, "set FTQ_CONTEXT", self.connect)
+        bob = self.connect(context="bob")
         self.assertRaisesRegex(RejectedError, "bob", bob.purge, self.jobs)
         self.set_variable("FTQ_ACCESS_KEY", self.key)
         self.set_variable("FTQ_AUTHORITY", str(self.authority))
         self.assertEqual(self.connect(self.address).pop(self.jobs), [b"a"])
+
+    def test_a_context_holds_a_certificate_or_an_access_key(self):
+        file, head = Path.home() / "one.context", f"ftq-context: 1\ncluster: local\naddresses: {self.address}\n"
+        for name, rest in (
+            ("ann", (self.certs / "ann.pem").read_text()),
+            ("bob", f"access-key: {self.key}\n{self.authority.read_text()}"),
+        ):
+            file.write_text(head + rest)
+            self.assertRaisesRegex(RejectedError, name, self.connect(context=file).purge, self.jobs)
+            ftq("--context", file, "queue", "push", self.jobs, name)
+        self.assertEqual(self.client.size(self.jobs), 2)
 
     def test_each_refusal_has_its_own_message(self):
         other = Path.home() / "other"

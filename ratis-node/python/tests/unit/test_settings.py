@@ -25,10 +25,15 @@ class SettingsTest(unittest.TestCase):
         variables.start()
         self.addCleanup(variables.stop)
 
+    def start_local_cluster(self, directory):
+        (directory / "founded").touch()
+        (self.state / "current").write_text(f"{directory}\n")
+
     def test_the_argument_comes_before_the_variable_and_that_before_the_current_cluster(self):
         self.assertRaisesRegex(ValueError, "no cluster is chosen", resolve)
-        (self.state / "current").write_text("a:1, b:2\n")
-        self.assertEqual(resolve().addresses, ["a:1", "b:2"])
+        for not_local in ("prod", "a:1, b:2", self.home):
+            (self.state / "current").write_text(f"{not_local}\n")
+            self.assertRaisesRegex(ValueError, "only one that 'ftq local' has started; set FTQ_CONTEXT", resolve)
         os.environ["FTQ_CONNECT"] = " c:3;[::1]:4\r\n"
         self.assertEqual(resolve().addresses, ["c:3", "[::1]:4"])
         self.assertEqual(resolve(["d:5", "d:5"]).addresses, ["d:5"])
@@ -38,7 +43,7 @@ class SettingsTest(unittest.TestCase):
         cluster, cluster_id = self.home / "my #1, it's", uuid.uuid4()
         (cluster / "data/n1").mkdir(parents=True)
         (cluster / "data/n1/node.json").write_text(json.dumps({"clusterId": str(cluster_id)}))
-        (self.state / "current").write_text(f"{cluster}\n")
+        self.start_local_cluster(cluster)
         data = "data: '" + str(cluster / "data").replace("'", "''") + "'\n"
         nodes = "nodes:\n  - {id: n1, host: '::1', binary: 7201}\n  - id: n2 # - {binary: 1}\n    binary: 7202\n"
         for encoding in ("utf-8", "utf-8-sig", "utf-16"):
@@ -48,7 +53,7 @@ class SettingsTest(unittest.TestCase):
         self.assertEqual(resolve().addresses, [f"127.0.0.1:720{i}" for i in (1, 2, 3)])
 
     def test_a_file_that_ftq_has_not_resolved_is_read_rightly_or_refused(self):
-        (self.state / "current").write_text(f"{self.home}\n")
+        self.start_local_cluster(self.home)
         cases = (REPOSITORY / "ratis-node/client/src/test/resources/cluster-files.txt").read_text().split("\n== ")[1:]
         self.assertTrue(cases)
         for expected, text in (case.split("\n", 1) for case in cases):
@@ -62,7 +67,7 @@ class SettingsTest(unittest.TestCase):
     def test_what_ftq_has_resolved_counts_until_the_file_changes(self):
         file, text = self.home / "cluster.yaml", b"nodes: [{host: &h 127.0.0.2, binary: 7201}]"
         file.write_bytes(text)
-        (self.state / "current").write_text(f"{self.home}\n")
+        self.start_local_cluster(self.home)
         (self.state / "resolved").write_text(
             f"file\t{file}\nsha256\t{hashlib.sha256(text).hexdigest()}\naddresses\t127.0.0.2:7201\n"
         )
@@ -72,9 +77,8 @@ class SettingsTest(unittest.TestCase):
 
     def test_a_sequencer_group_is_named_as_the_cause(self):
         (self.home / "group.yaml").touch()
-        for current in (self.home, "udp://127.0.0.1:9000"):
-            (self.state / "current").write_text(f"{current}\n")
-            self.assertRaisesRegex(ValueError, "sequencer group, which Python does not support; choose", resolve)
+        self.start_local_cluster(self.home)
+        self.assertRaisesRegex(ValueError, "sequencer group, which Python does not support; choose", resolve)
 
     def test_wrong_settings_say_what_is_right_and_show_no_secret(self):
         for address in ("", "localhost", "http://h:1", "udp://h:9000", "h:0", "h:65536"):

@@ -161,6 +161,9 @@ class Route:
         if link.closed or found is None:
             link.close()
             raise LinkError(f"{link.address} is not ready")
+        if (expected := self._settings.learned.get(link.address)) not in (None, found) and found != self._cluster_id:
+            link.close()
+            raise LinkError(f"{link.address} belongs to cluster {name} {found}, not to {expected}")
         if self._cluster_id not in (None, found):
             # A restored cluster has a new id, and its clients continue.
             restored = name == self._cluster_name and link.address in self._settings.addresses and not self._settings.cluster_id
@@ -178,7 +181,8 @@ class Route:
 
     def _failed(self, address: str, error: LinkError) -> None:
         self._failures[address] = error
-        given = [self._failures[each] for each in self._settings.addresses if each in self._failures]
+        named = [each for each in self._settings.addresses if each not in self._settings.learned]
+        given = [self._failures[each] for each in named if each in self._failures]
         self._dispatcher.unreachable(str(next((each for each in given if each.denial), error)))
         if self._all_failed() and all(each.denial for each in given) and given[0].denial:
             self._dispatcher.denied(given[0].denial, str(given[0]))

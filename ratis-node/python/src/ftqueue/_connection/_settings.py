@@ -5,14 +5,15 @@ import json
 import os
 import re
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from uuid import UUID
 
 from ..commands import Duration, _as_seconds
-from . import _plain_yaml
+from . import _context, _plain_yaml
+from ._context import Context
 from ._tls import Tls
 
 Source = str | os.PathLike[str] | None
@@ -23,18 +24,20 @@ _CREDENTIALS = ("certificate", "access_key", "private_key", "authority", "cluste
 
 @dataclass(frozen=True)
 class Settings:
-    """`cluster_id` is set if only that cluster will do."""
+    """`cluster_id` is set if only that cluster will do. `learned` has the same for the members that a context has learned."""
 
     addresses: list[str]
     tls: Tls | None
     timeout: float
     only_these: bool
     cluster_id: UUID | None
+    learned: Mapping[str, UUID | None] = field(default_factory=dict)
 
 
 def resolve(
     addresses: str | Iterable[str] | None = None,
     *,
+    context: Source = None,
     timeout: Duration = 30,
     only_these: bool = False,
     certificate: Source = None,
@@ -45,35 +48,49 @@ def resolve(
 ) -> Settings:
     """Returns a client, which connects when it is first used. Raises ValueError for arguments that cannot work.
 
-    `addresses` are HOST:PORT of any nodes (default: FTQ_CONNECT, then the current cluster of ftq). An operation is retried for
-    `timeout` seconds. With `only_these`, the client does not use the addresses that nodes report.
+    `addresses` are HOST:PORT of any nodes. `context` gives addresses and identity instead: a file from `ftq invite`, its
+    text, or a name that `ftq use` lists. The default is FTQ_CONNECT or FTQ_CONTEXT, then the cluster of `ftq local start`.
+    An operation is retried for `timeout` seconds. With `only_these`, the client does not use the addresses that nodes report.
 
-    Each credential is a path or the text itself, and defaults to its variable: FTQ_CERTIFICATE, FTQ_PRIVATE_KEY,
-    FTQ_AUTHORITY, FTQ_ACCESS_KEY, FTQ_CLUSTER_NAME.
+    Each credential is a path or the text itself. With addresses, it defaults to its variable: FTQ_CERTIFICATE,
+    FTQ_PRIVATE_KEY, FTQ_AUTHORITY, FTQ_ACCESS_KEY, FTQ_CLUSTER_NAME.
     """
     timeout = _as_seconds("timeout", timeout)
     if not timeout > 0:
         raise ValueError(f"timeout must be more than 0 seconds, not {timeout}")
     arguments = zip(_CREDENTIALS, (certificate, access_key, private_key, authority, cluster_name), strict=True)
     given = {name: os.fspath(value) for name, value in arguments if value}
-    variables = {name: value for name in _CREDENTIALS if (value := os.environ.get(f"FTQ_{name.upper()}", "").strip())}
-    remembered: dict[str, str] = {}
-    cluster_id = None
-    if addresses is None:
-        addresses = os.environ.get("FTQ_CONNECT", "").strip()
-        if not addresses:
-            addresses, remembered, cluster_id = _current_cluster()
-            variables = {} if cluster_id else variables
-    credentials: dict[str, str] = {}
-    for layer in (remembered, variables, given):
-        if "certificate" in layer:
-            # An identity that is named more directly replaces the other one.
-            credentials.pop("private_key", None)
-            credentials.pop("access_key", None)
-        credentials |= layer
+    found, cluster_id = _find(addresses, context)
+    credentials = dict(found.credentials)
+    if "certificate" in given:
+        # An identity that is named more directly replaces the other one.
+        credentials.pop("private_key", None)
+        credentials.pop("access_key", None)
+    credentials |= given
     parts = {name: os.path.expanduser(credentials.get(name, "")) for name in _CREDENTIALS}
     tls = Tls(**parts) if credentials.keys() - {"cluster_name"} else None
-    return Settings(_parse_addresses(addresses), tls, timeout, only_these, cluster_id)
+    own = _parse_addresses(found.addresses)
+    members = _parse_addresses(found.members) if found.members and not only_these else []
+    learned = {address: found.cluster_id for address in members if address not in own}
+    return Settings([*own, *learned], tls, timeout, only_these, cluster_id, learned)
+
+
+def _find(addresses: str | Iterable[str] | None, context: Source) -> tuple[Context, UUID | None]:
+    """Returns the context, and the id of the cluster if it is a local one."""
+    if addresses is not None and context is not None:
+        raise ValueError("both addresses and a context are given; leave out one of them")
+    if addresses is None and context is None:
+        addresses, context = _variable("connect") or None, _variable("context") or None
+        if addresses and context:
+            raise ValueError("both FTQ_CONNECT and FTQ_CONTEXT are set; unset one of them")
+    if addresses is None:
+        return _current_cluster() if context is None else _named_context(os.fspath(context))
+    variables = {name: value for name in _CREDENTIALS if (value := _variable(name))}
+    return Context(addresses if isinstance(addresses, str) else ",".join(addresses), variables), None
+
+
+def _variable(name: str) -> str:
+    return os.environ.get(f"FTQ_{name.upper()}", "").strip()
 
 
 def split_address(address: str) -> tuple[str, int]:
@@ -85,33 +102,52 @@ def split_address(address: str) -> tuple[str, int]:
     return match[1] or match[2], int(match[3])
 
 
-def _parse_addresses(addresses: str | Iterable[str]) -> list[str]:
-    text = addresses if isinstance(addresses, str) else ",".join(addresses)
+def _parse_addresses(text: str) -> list[str]:
     parsed = list(dict.fromkeys(re.findall(r"[^,;\s\ufeff]+", text))) or [""]
     for address in parsed:
         split_address(address)
     return parsed
 
 
-def _current_cluster() -> tuple[str, dict[str, str], UUID | None]:
-    """Returns the addresses, credentials and id of the cluster that 'ftq local start' or 'ftq use' chose last."""
-    state = Path(os.environ.get("XDG_STATE_HOME") or Path.home() / ".local/state") / "ftqueue"
-    current = _read(state / "current").strip()
+def _state() -> Path:
+    return Path(os.environ.get("XDG_STATE_HOME") or os.path.expanduser("~/.local/state")) / "ftqueue"
+
+
+def _named_context(value: str) -> tuple[Context, UUID | None]:
+    """The value is the context's text, a name that ftq remembers, or a file."""
+    if _context.MARK in value:
+        return _context.parse(value), None
+    place = dict(line.partition("\t")[::2] for line in _read(_state() / "clusters").splitlines()).get(value, "")
+    if os.path.isabs(place):
+        return _cluster_in(Path(place))
+    if place and place == value:
+        return _context.read(str(_state() / "contexts" / f"{value}.context"), remembered=True), None
+    path = os.path.expanduser(value)
+    if not os.path.exists(path) or os.path.isdir(path):
+        # What does not look like a name or a path may be a secret.
+        shown = repr(value) if re.fullmatch(r"(?!.*ftqkey_)[\w./~-]{0,200}", value) else "that was given"
+        raise ValueError(f"the context {shown} is neither a file nor a context of ftq; 'ftq use' lists the contexts")
+    return _context.read(path), None
+
+
+def _current_cluster() -> tuple[Context, UUID | None]:
+    """A person who looks at production with ftq must not send the programs of that machine there."""
+    current = _read(_state() / "current").strip()
+    remedy = "set FTQ_CONTEXT to a context's name or file, or FTQ_CONNECT to HOST:PORT, or start a cluster with 'ftq local start'"
     if not current:
-        raise ValueError("no cluster is chosen: pass HOST:PORT, set FTQ_CONNECT, or start one with 'ftq local start'")
-    if current.startswith("udp://") or os.path.exists(os.path.join(current, "group.yaml")):
-        remedy = "choose a Raft cluster with 'ftq use', or start one with 'ftq local start'"
-        raise ValueError(f"the current cluster of ftq is a sequencer group, which Python does not support; {remedy}")
-    if Path(current).is_absolute():
-        return _cluster_in(Path(current), state / "resolved")
-    rows = [line.split("\t") for line in _read(state / "certificates").splitlines()]
-    fields = next((row[1:] for row in rows if row[0] == current), [])
-    return current, {name: value for name, value in zip(_CREDENTIALS, fields, strict=False) if value}, None
+        raise ValueError(f"no cluster is chosen: {remedy}")
+    if not (os.path.isabs(current) and os.path.exists(os.path.join(current, "founded"))):
+        cause = f"the current context of ftq is {current}, and a program follows only one that 'ftq local' has started"
+        raise ValueError(f"{cause}; {remedy}")
+    return _cluster_in(Path(current))
 
 
-def _cluster_in(directory: Path, resolved: Path) -> tuple[str, dict[str, str], UUID | None]:
+def _cluster_in(directory: Path) -> tuple[Context, UUID | None]:
     """The standard library has no YAML parser, so ftq writes what a client needs of cluster.yaml into the file `resolved`."""
-    file = directory / "cluster.yaml"
+    if (directory / "group.yaml").exists():
+        remedy = "choose a Raft cluster with 'ftq use', or start one with 'ftq local start'"
+        raise ValueError(f"{directory} is a sequencer group, which Python does not support; {remedy}")
+    file, resolved = directory / "cluster.yaml", _state() / "resolved"
     if not (text := _read(file)):
         raise ValueError(f"the current cluster of ftq has no nodes in {file}; set FTQ_CONNECT")
     written = dict(line.partition("\t")[::2] for line in _read(resolved).split("\n"))
@@ -128,7 +164,7 @@ def _cluster_in(directory: Path, resolved: Path) -> tuple[str, dict[str, str], U
     for identity in (directory / values.get("data", "")).glob("*/node.json"):
         with suppress(ValueError, KeyError):
             ids.add(UUID(json.loads(_read(identity))["clusterId"]))
-    return values.get("addresses", ""), credentials, ids.pop() if len(ids) == 1 else None
+    return Context(values.get("addresses", ""), credentials), ids.pop() if len(ids) == 1 else None
 
 
 def _read(file: Path) -> str:

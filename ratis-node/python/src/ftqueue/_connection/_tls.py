@@ -21,7 +21,7 @@ class Tls:
     """Each part is a path or the text itself, or empty. Raises ValueError if the parts cannot be used."""
 
     def __init__(self, certificate: str, private_key: str, authority: str, access_key: str, cluster_name: str) -> None:
-        self.access_key = _read("the access key", access_key, "ftqkey_").strip() if access_key else ""
+        self.access_key = _key_in(access_key) if access_key else ""
         if access_key and not ACCESS_KEY.fullmatch(self.access_key):
             raise ValueError("the access key is not valid: a key begins with ftqkey_ and has 80 characters")
         #: The file that may get another key; empty for a key given as text or through a pipe.
@@ -46,7 +46,7 @@ class Tls:
     def current_key(self) -> str:
         """Reads the key file again, and returns `access_key`. The previous key stays while the file is missing or holds none."""
         with suppress(ValueError):
-            if self.key_file and ACCESS_KEY.fullmatch(key := _read("the access key", self.key_file, "ftqkey_").strip()):
+            if self.key_file and ACCESS_KEY.fullmatch(key := _key_in(self.key_file)):
                 self.access_key = key
         return self.access_key
 
@@ -113,6 +113,13 @@ def _read(what: str, source: str, marker: str) -> str:
         # What does not look like the name of a file may be a mistyped secret.
         where = f" from {source}" if re.fullmatch(r".*\.\w{1,4}", source) else ""
         raise ValueError(f"cannot read {what}{where}: {error.strerror}; give a file, or text with {marker}") from None
+
+
+def _key_in(source: str) -> str:
+    """Returns the key of a text or file that has it alone, or in the line of a context."""
+    text = _read("the access key", source, "ftqkey_")
+    line = re.search(r"(?:^|[\r\n])[ \t]*access-key:([^\r\n]*)", text)
+    return (line[1] if line else text).strip()
 
 
 def _pem(what: str, source: str) -> str:

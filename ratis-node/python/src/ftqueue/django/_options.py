@@ -9,7 +9,7 @@ from django.db import DEFAULT_DB_ALIAS
 
 from .._tasks._task_queues import TaskQueues
 
-_NAMES = ("CONNECT", "CLIENT", "KEEP_DONE", "OUTBOX", "IMPORTS", "PERIODIC", "AROUND_PROCESS", "AROUND_JOB")
+_NAMES = ("CONNECT", "CONTEXT", "CLIENT", "KEEP_DONE", "OUTBOX", "IMPORTS", "PERIODIC", "AROUND_PROCESS", "AROUND_JOB")
 _EXAMPLE_PATHS = {"IMPORTS": "shop.jobs", "AROUND_PROCESS": "shop.hooks.lifespan", "AROUND_JOB": "shop.hooks.trace"}
 
 #: Django makes a backend for each thread, greenlet or ASGI request. All those of an alias share these, and so one client.
@@ -31,7 +31,7 @@ class Options:
         self.outbox = _outbox_of(given)
         others = [each.get("OPTIONS", {}) for each in settings.TASKS.values() if each["BACKEND"].startswith("ftqueue.")]
         #: The option OUTBOX of each backend with another cluster.
-        self.of_other_clusters = [_outbox_of(each) for each in others if each.get("CONNECT") != given.get("CONNECT")]
+        self.of_other_clusters = [_outbox_of(each) for each in others if _cluster_of(each) != _cluster_of(given)]
         self.paths = {key: given.get(key, []) for key in _EXAMPLE_PATHS}
         for key, paths in self.paths.items():
             if not isinstance(paths, (list, tuple)) or not all(isinstance(each, str) for each in paths):
@@ -41,7 +41,7 @@ class Options:
             raise ImproperlyConfigured(f"{where}['PERIODIC'] must be a dict, with the names of the schedules as its keys")
         self.keeps_done = bool(given.get("KEEP_DONE"))
         try:
-            self.cluster = TaskQueues({"addresses": given.get("CONNECT"), **given.get("CLIENT", {})}, given.get("KEEP_DONE"))
+            self.cluster = TaskQueues({**_cluster_of(given), **given.get("CLIENT", {})}, given.get("KEEP_DONE"))
         except (TypeError, ValueError) as error:
             raise ImproperlyConfigured(f"{where} has a wrong CLIENT or KEEP_DONE: {error}") from None
 
@@ -54,6 +54,13 @@ class Options:
         """Returns the same object for equal options."""
         key = alias, repr(given)
         return _shared.get(key) or _shared.setdefault(key, Options(alias, given))
+
+
+def _cluster_of(options: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns the arguments of `connect` that name the cluster."""
+    client = options.get("CLIENT")
+    in_client = client.get("context") if isinstance(client, Mapping) else None
+    return {"addresses": options.get("CONNECT"), "context": in_client or options.get("CONTEXT")}
 
 
 def _outbox_of(options: Mapping[str, Any]) -> str | Literal[False] | None:

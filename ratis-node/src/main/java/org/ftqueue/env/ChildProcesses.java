@@ -29,7 +29,7 @@ public final class ChildProcesses {
     }
 
     private static boolean isSecret(String name, String value) {
-        boolean holdsKey = value.strip().startsWith(AccessKey.PREFIX) || value.contains("PRIVATE KEY-----");
+        boolean holdsKey = value.contains(AccessKey.PREFIX) || value.contains("PRIVATE KEY-----");
         return ALWAYS_SECRET.contains(name) || (name.startsWith(PREFIX) && holdsKey);
     }
 }

@@ -29,6 +29,7 @@ import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.repl.LineParser;
 import org.ftqueue.shell.repl.Statement;
 import org.junit.jupiter.api.AfterEach;
@@ -144,7 +145,9 @@ abstract class RecordedClusters {
     }
 
     NodeAddress node(String directory) {
-        return ClusterChoice.choose(Optional.empty(), Optional.of(files.resolve(directory)), ftq.environment())
+        return ClusterChoice.choose(
+                        new ClusterOptions(Optional.empty(), Optional.of(files.resolve(directory)), Optional.empty()),
+                        ftq.environment())
                 .nodes()
                 .get(0);
     }

@@ -60,7 +60,7 @@ class TemporaryClusterIT {
                 .contains("line 6: this shell has a temporary cluster")
                 .contains("line 7: the temporary cluster of this shell is a Raft cluster")
                 .contains("line 8: 'last' is the node that");
-        assertThat(ftq.done("use")).startsWith("127.0.0.1:1\t").hasLineCount(1);
+        assertThat(ftq.done("use")).startsWith("127-0-0-1-1\tyes\t").hasLineCount(1);
         assertThat(processes()).isEmpty();
         assertThat(temporary).isEmptyDirectory();
     }

@@ -10,9 +10,7 @@ import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
 
-/**
- * The parts of a client's identity, as variables or a context name them. It is no record, which would print the key.
- */
+/** Makes a client's identity of its parts, as variables or a context name them. */
 final class ClientCredentials {
     private ClientCredentials() {}
 

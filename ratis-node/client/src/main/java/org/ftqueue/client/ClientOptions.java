@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,9 +58,9 @@ public record ClientOptions(
     }
 
     /**
-     * Returns the options for the nodes in {@code FTQ_CONNECT}, or else for the cluster that {@code ftq local start} or {@code ftq use}
-     * chose last. Credentials are those of {@code ftq}, or come from {@code FTQ_CERTIFICATE}, {@code FTQ_PRIVATE_KEY},
-     * {@code FTQ_AUTHORITY}, {@code FTQ_ACCESS_KEY} and {@code FTQ_CLUSTER_NAME}. Reads files.
+     * Returns the options for the context in {@code FTQ_CONTEXT}, for the nodes in {@code FTQ_CONNECT}, or else for the current context of
+     * {@code ftq} if {@code ftq local start} has started it. With {@code FTQ_CONNECT}, credentials come from {@code FTQ_CERTIFICATE},
+     * {@code FTQ_PRIVATE_KEY}, {@code FTQ_AUTHORITY}, {@code FTQ_ACCESS_KEY} and {@code FTQ_CLUSTER_NAME}. Reads files.
      *
      * @throws IllegalStateException if no cluster is chosen, or a variable or file cannot be used
      */
@@ -70,6 +71,22 @@ public record ClientOptions(
     /** As {@link #fromEnvironment()}, with these variables in place of those of the process. */
     public static ClientOptions fromEnvironment(Map<String, String> variables) {
         return of(ClusterDiscovery.find(variables));
+    }
+
+    /**
+     * Returns the options for a context: a name that {@code ftq use} lists, the path of a file from {@code ftq invite}, or the text of
+     * that file. The context gives addresses and identity, whatever the variables say. Reads files.
+     *
+     * @throws IllegalStateException if there is no such context, or it cannot be used
+     */
+    public static ClientOptions ofContext(String context) {
+        if (context.isBlank()) {
+            throw new IllegalStateException("cannot connect to a cluster: the context is empty; give a name or a file");
+        }
+        Map<String, String> variables = new HashMap<>(System.getenv());
+        variables.remove("FTQ_CONNECT");
+        variables.put("FTQ_CONTEXT", context);
+        return fromEnvironment(variables);
     }
 
     /** Connects over TLS as this one, to nodes of its cluster only. */

@@ -51,10 +51,13 @@ final class ClusterCheck {
      * @return why the client must not use this node; empty if it may
      */
     Optional<String> refusal(NodeAddress node, NodeFrame.Welcome welcome, List<NodeAddress> known) {
-        Optional<String> mismatch = mismatch(node, welcome, id);
+        // An address that a context has learned has an id of its own.
+        Optional<String> mismatch = mismatch(node, welcome, id.or(node::clusterId));
         if (mismatch.isPresent() && welcome.clusterId().isPresent()) {
             failed.add(node);
-            if (!configured.contains(node) || !welcome.cluster().equals(name)) {
+            if (id.isEmpty()) {
+                return mismatch;
+            } else if (!configured.contains(node) || !welcome.cluster().equals(name)) {
                 foreign.put(node, mismatch.get() + " (" + name + "), which this client reached first");
                 return Optional.ofNullable(foreign.get(node));
             } else if (!allFailed(known)) {

@@ -3,31 +3,18 @@ package org.ftqueue.client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ftqueue.tls.AccessKey;
-import org.ftqueue.tls.KeyFile;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Secrets;
 import org.ftqueue.tls.Tls;
-import org.ftqueue.tls.TlsFiles;
 
 /** Finds a cluster and credentials in the environment and in the state of ftq, by the rules of the Python client. For one use. */
 final class ClusterDiscovery {
-    private static final String CERTIFICATE = "FTQ_CERTIFICATE";
-    private static final String ACCESS_KEY = "FTQ_ACCESS_KEY";
-    private static final String PRIVATE_KEY = "FTQ_PRIVATE_KEY";
-    private static final String AUTHORITY = "FTQ_AUTHORITY";
-    private static final String CLUSTER_NAME = "FTQ_CLUSTER_NAME";
-
-    /** In the order of the columns of ftq's file {@code certificates}, after the addresses. */
-    private static final List<String> CREDENTIALS =
-            List.of(CERTIFICATE, ACCESS_KEY, PRIVATE_KEY, AUTHORITY, CLUSTER_NAME);
+    private static final String CONTEXT = "FTQ_CONTEXT";
 
     private final Map<String, String> variables;
-    private final Map<String, String> credentials = new HashMap<>();
 
     private ClusterDiscovery(Map<String, String> variables) {
         this.variables = variables;
@@ -49,70 +36,76 @@ final class ClusterDiscovery {
     }
 
     private List<NodeAddress> find() throws IOException {
-        Optional<String> named = variable("FTQ_CONNECT");
-        List<NodeAddress> nodes = named.isPresent() ? NodeAddress.parseList(named.get()) : current();
-        // The files of a local cluster decide alone.
-        if (nodes.stream().allMatch(node -> node.clusterId().isEmpty())) {
-            if (variable(CERTIFICATE).isPresent()) {
-                credentials.remove(PRIVATE_KEY);
-                credentials.remove(ACCESS_KEY);
-            }
-            CREDENTIALS.forEach(name -> variable(name).ifPresent(value -> credentials.put(name, value)));
+        Optional<String> addresses = variable("FTQ_CONNECT");
+        Optional<String> context = variable(CONTEXT);
+        if (addresses.isPresent() && context.isPresent()) {
+            throw new IOException("both FTQ_CONNECT and FTQ_CONTEXT are set; unset one of them");
+        } else if (addresses.isEmpty()) {
+            return context.isPresent() ? ofContext(context.get()) : current();
         }
-        Optional<Tls> identity = identity();
+        List<NodeAddress> nodes = NodeAddress.parseList(addresses.get());
+        Optional<Tls> identity = ClientCredentials.identity(
+                source("FTQ_CERTIFICATE"),
+                source("FTQ_PRIVATE_KEY"),
+                source("FTQ_AUTHORITY"),
+                variable("FTQ_ACCESS_KEY").map(keyOrFile -> path(keyOrFile).toString()),
+                variable("FTQ_CLUSTER_NAME"));
         return nodes.stream().map(node -> node.as(identity)).toList();
     }
 
+    /** The value is the context's text, a name that ftq remembers, or a file. */
+    private List<NodeAddress> ofContext(String value) throws IOException {
+        if (ContextFile.isText(value)) {
+            return ContextFile.parse(CONTEXT, value).nodes();
+        }
+        Optional<String> place = ClusterDirectory.read(state().resolve("clusters"))
+                .lines()
+                .filter(line -> line.startsWith(value + "\t"))
+                .map(line -> line.substring(value.length() + 1))
+                .findFirst();
+        if (place.filter(text -> text.startsWith("/")).isPresent()) {
+            return ofDirectory(Path.of(place.get()));
+        } else if (place.filter(value::equals).isPresent()) {
+            return ContextFile.readRemembered(ContextFile.fileOf(state(), value))
+                    .nodes();
+        } else if (!Files.exists(path(value)) || Files.isDirectory(path(value))) {
+            throw new IOException(
+                    CONTEXT + ": '" + value + "' is neither a file nor a context of ftq; 'ftq use' lists the contexts");
+        }
+        return ContextFile.read(path(value)).nodes();
+    }
+
+    /** A person who looks at production with ftq must not send the programs of that machine there. */
     private List<NodeAddress> current() throws IOException {
-        Path state = path(variable("XDG_STATE_HOME").orElse("~/.local/state")).resolve("ftqueue");
-        String current = ClusterDirectory.read(state.resolve("current")).strip();
+        String current = ClusterDirectory.read(state().resolve("current")).strip();
+        String remedy = " or FTQ_CONNECT to HOST:PORT, or start a cluster with 'ftq local start'";
         if (current.isEmpty()) {
-            throw new IOException("none is chosen; set FTQ_CONNECT to HOST:PORT, or start one with 'ftq local start'");
+            throw new IOException("none is chosen; set FTQ_CONTEXT to a context's name or file," + remedy);
+        } else if (!current.startsWith("/") || !Files.exists(Path.of(current, "founded"))) {
+            throw new IOException("the current context of ftq is " + current + ", and a program follows only one that"
+                    + " 'ftq local' has started; set FTQ_CONTEXT to a context's name or file," + remedy);
         }
-        if (current.startsWith("/")) {
-            ClusterDirectory cluster = new ClusterDirectory(Path.of(current), state.resolve("resolved"));
-            cluster.path("certificate")
-                    .ifPresent(all -> credentials.put(
-                            CERTIFICATE, all.resolve("admin.pem").toString()));
-            cluster.path("authority").ifPresent(file -> credentials.put(AUTHORITY, file.toString()));
-            return cluster.nodes();
-        }
-        for (String line :
-                ClusterDirectory.read(state.resolve("certificates")).lines().toList()) {
-            String[] row = line.split("\t", -1);
-            for (int i = 1; row[0].equals(current) && i < row.length && i <= CREDENTIALS.size(); i++) {
-                credentials.put(CREDENTIALS.get(i - 1), row[i]);
-            }
-        }
-        return NodeAddress.parseList(current);
+        return ofDirectory(Path.of(current));
     }
 
-    private Optional<Tls> identity() throws IOException {
-        Optional<String> key = credential(ACCESS_KEY);
-        Optional<PemSource> authority = source(AUTHORITY);
-        Optional<PemSource> first = source(CERTIFICATE).or(() -> key.isPresent() ? authority : Optional.empty());
-        if (first.isEmpty()) {
-            if (key.isPresent()
-                    || authority.isPresent()
-                    || credential(PRIVATE_KEY).isPresent()) {
-                throw new IOException("TLS needs " + CERTIFICATE + ", or both " + ACCESS_KEY + " and " + AUTHORITY);
-            }
-            return Optional.empty();
-        }
-        TlsFiles files = new TlsFiles(first.get(), source(PRIVATE_KEY), authority);
-        Tls tls = key.isPresent() ? withKey(files, key.get()) : Tls.ofClient(files);
-        Optional<String> name = credential(CLUSTER_NAME);
-        return Optional.of(name.isPresent() ? tls.inCluster(name.get()) : tls);
+    /** The files of a cluster's directory decide alone. */
+    private List<NodeAddress> ofDirectory(Path directory) throws IOException {
+        ClusterDirectory cluster = new ClusterDirectory(directory, state().resolve("resolved"));
+        Optional<Tls> identity = ClientCredentials.identity(
+                cluster.path("certificate").map(all -> PemSource.file(all.resolve("admin.pem"))),
+                Optional.empty(),
+                cluster.path("authority").map(PemSource::file),
+                Optional.empty(),
+                Optional.empty());
+        return cluster.nodes().stream().map(node -> node.as(identity)).toList();
     }
 
-    private Tls withKey(TlsFiles files, String keyOrFile) throws IOException {
-        return Files.exists(path(keyOrFile))
-                ? Tls.ofKeyFile(files, KeyFile.read(path(keyOrFile)))
-                : Tls.ofClient(files, AccessKey.parse(keyOrFile));
+    private Path state() {
+        return path(variable("XDG_STATE_HOME").orElse("~/.local/state")).resolve("ftqueue");
     }
 
     private Optional<PemSource> source(String name) {
-        return credential(name)
+        return variable(name)
                 .map(value -> PemSource.isText(value) ? PemSource.text(name, value) : PemSource.file(path(value)));
     }
 
@@ -120,10 +113,6 @@ final class ClusterDiscovery {
         return text.startsWith("~/")
                 ? Path.of(variable("HOME").orElse(System.getProperty("user.home")), text.substring(2))
                 : Path.of(text);
-    }
-
-    private Optional<String> credential(String name) {
-        return Optional.ofNullable(credentials.get(name)).filter(value -> !value.isEmpty());
     }
 
     private Optional<String> variable(String name) {

@@ -82,6 +82,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     /** Those that have refused this client since one served it. */
     private final Set<NodeAddress> denying = new HashSet<>();
 
+    private volatile List<NodeAddress> members = List.of();
     private int nextNode;
     private int failures;
     private boolean closed;
@@ -395,10 +396,19 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
 
     private void learn(Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied) {
-            nodes.report(StatusCodec.decodeMembership(applied.reply()).members().stream()
+            List<NodeAddress> reported = StatusCodec.decodeMembership(applied.reply()).members().stream()
                     .map(member -> link.address().another(member.endpoints().binary()))
-                    .toList());
+                    .toList();
+            nodes.report(reported);
+            members = reported.stream()
+                    .map(member -> member.inCluster(cluster.id()))
+                    .toList();
         }
+    }
+
+    @Override
+    public List<NodeAddress> members() {
+        return members;
     }
 
     @Override

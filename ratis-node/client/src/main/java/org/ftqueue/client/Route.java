@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
@@ -105,6 +106,11 @@ interface Route {
     /** Returns the options for a second connection to the same cluster; empty if no request waits for a turn on this route. */
     default Optional<ClientOptions> optionsOfASecond(ClientOptions own) {
         return Optional.empty();
+    }
+
+    /** Returns the addresses that the cluster reported last, each with the cluster's id. Any thread. */
+    default List<NodeAddress> members() {
+        return List.of();
     }
 
     /** Notes the cluster's level from an answer of the connected node. */

@@ -27,17 +27,47 @@ class ClusterDiscoveryTest {
         return ClusterDiscovery.find(Map.of("HOME", home.toString(), variable, value));
     }
 
+    private void startLocalCluster() throws IOException {
+        write(CURRENT, home + "\n");
+        write("founded", "");
+    }
+
     @Test
-    void theVariableComesBeforeTheCurrentCluster() throws IOException {
-        write(CURRENT, "127.0.0.1:1\n");
+    void theVariablesComeBeforeTheCurrentContext() throws IOException {
+        startLocalCluster();
+        write("cluster.yaml", "nodes:\n  - {id: n1, binary: 1}\n");
         assertThat(find("FTQ_CONNECT", "127.0.0.1:2, 127.0.0.1:3")).hasToString("[127.0.0.1:2, 127.0.0.1:3]");
         assertThat(find("FTQ_CONNECT", " ")).hasToString("[127.0.0.1:1]");
+        ContextFileTest.assertIsTheFixture(find("FTQ_CONTEXT", Files.readString(ContextFileTest.FIXTURE)));
+        assertThatThrownBy(() -> ClusterDiscovery.find(Map.of("FTQ_CONNECT", "h:1", "FTQ_CONTEXT", "prod")))
+                .hasMessageContaining("both FTQ_CONNECT and FTQ_CONTEXT");
+    }
+
+    @Test
+    void aContextGivesTheIdentityWhateverOtherVariablesSay() {
+        String file = ContextFileTest.FIXTURE.toString();
+        ContextFileTest.assertIsTheFixture(ClusterDiscovery.find(
+                Map.of("HOME", home.toString(), "FTQ_CONTEXT", file, "FTQ_CERTIFICATE", "other.pem")));
+        ContextFileTest.assertIsTheFixture(ClientOptions.ofContext(file).nodes());
+    }
+
+    /** The addresses are what ftq 0.9.0 stored. */
+    @Test
+    void onlyALocalContextIsFollowedWithoutItsName() throws IOException {
+        write("cluster.yaml", "nodes:\n  - {id: n1, binary: 1}\n");
+        for (String current : List.of("prod", "127.0.0.1:1", home.toString())) {
+            write(CURRENT, current + "\n");
+            assertThatThrownBy(() -> find("FTQ_CONNECT", "")).hasMessageContaining("set FTQ_CONTEXT");
+        }
+        write(".local/state/ftqueue/clusters", "mine\t" + home + "\n");
+        assertThat(find("FTQ_CONTEXT", "mine")).hasToString("[127.0.0.1:1]");
+        assertThatThrownBy(() -> find("FTQ_CONTEXT", "prod")).hasMessageContaining("'prod' is neither a file nor");
     }
 
     @Test
     void aLocalClusterIsKnownByItsIdAlsoInAnEditedFile() throws IOException {
         UUID id = new UUID(1, 2);
-        write(CURRENT, home + "\n");
+        startLocalCluster();
         write("ann's data/n1/node.json", "{\"clusterId\": \"" + id + "\"}");
         write("cluster.yaml", "\uFEFF" + """
                 data: 'ann''s data'
@@ -54,7 +84,7 @@ class ClusterDiscoveryTest {
 
     @Test
     void aFileThatFtqHasNotResolvedIsReadRightlyOrRefused() throws IOException {
-        write(CURRENT, home + "\n");
+        startLocalCluster();
         List<String> cases = List.of(Files.readString(Path.of("src/test/resources/cluster-files.txt"))
                 .split("\n== "));
         assertThat(cases.subList(1, cases.size())).isNotEmpty().allSatisfy(each -> {
@@ -75,12 +105,11 @@ class ClusterDiscoveryTest {
         assertThatThrownBy(() -> find("FTQ_CONNECT", "ftqkey_00000000_" + secret))
                 .hasMessageContaining("not an address")
                 .hasMessageNotContaining(secret);
-        write(CURRENT, home + "\n");
+        startLocalCluster();
         assertThatThrownBy(() -> find("FTQ_CONNECT", "")).hasMessageContaining("has no nodes");
-        write(CURRENT, "127.0.0.1:1\n");
-        assertThatThrownBy(() -> find("FTQ_ACCESS_KEY", secret)).hasMessageContaining("TLS needs");
-        write(".local/state/ftqueue/certificates", "127.0.0.1:1\tremembered.pem\t\n127.0.0.1:2\tother.pem\n");
-        assertThatThrownBy(() -> find("FTQ_CONNECT", "")).hasMessageContaining("no file remembered.pem");
-        assertThatThrownBy(() -> find("FTQ_CERTIFICATE", "named.pem")).hasMessageContaining("no file named.pem");
+        assertThatThrownBy(() -> find("FTQ_CONTEXT", "ftqkey_00000000_" + secret))
+                .hasMessageNotContaining(secret);
+        assertThatThrownBy(() -> ClusterDiscovery.find(Map.of("FTQ_CONNECT", "h:1", "FTQ_ACCESS_KEY", secret)))
+                .hasMessageContaining("TLS needs");
     }
 }

@@ -40,14 +40,14 @@ import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
 /** Speaks the binary protocol like a node and answers as a test says. Sessions open at 5-0. */
-final class FakeNode implements AutoCloseable {
+public final class FakeNode implements AutoCloseable {
     static final Position SESSION = new Position(5, 0);
     static final String CLUSTER = "fake";
     static final Optional<UUID> CLUSTER_ID = Optional.of(new UUID(7, 7));
     private static final NodeId LEADER = new NodeId("n1");
 
     /** Answers the n-th numbered request that arrives, counted from 1; empty for silence. */
-    interface Script extends BiFunction<Integer, Envelope, Optional<Outcome>> {}
+    public interface Script extends BiFunction<Integer, Envelope, Optional<Outcome>> {}
 
     /** Opens the port of a fake node, and returns what closes it with all its connections. */
     interface Port {
@@ -78,7 +78,7 @@ final class FakeNode implements AutoCloseable {
     private volatile Function<HostAndPort, Connection.Handler> relays;
 
     /** @param leader whom it calls the leader; empty for itself */
-    FakeNode(Optional<NodeAddress> leader, Script script) throws IOException {
+    public FakeNode(Optional<NodeAddress> leader, Script script) throws IOException {
         this(Optional.empty(), leader, script);
     }
 
@@ -99,12 +99,12 @@ final class FakeNode implements AutoCloseable {
         return new NodeAddress("127.0.0.1", FreePorts.take());
     }
 
-    NodeAddress address() {
+    public NodeAddress address() {
         return address;
     }
 
     /** From now on it says that it belongs to this cluster; without an id, to one that is not founded yet. */
-    void belongTo(String name, Optional<UUID> newId) {
+    public void belongTo(String name, Optional<UUID> newId) {
         cluster = name;
         clusterId = newId;
     }
@@ -115,7 +115,7 @@ final class FakeNode implements AutoCloseable {
     }
 
     /** From now on it has this id; n1 leads. */
-    void beNode(NodeId newId) {
+    public void beNode(NodeId newId) {
         id = newId;
     }
 
@@ -125,7 +125,7 @@ final class FakeNode implements AutoCloseable {
     }
 
     /** From now on it says that n1, n2 and so on are at these addresses. */
-    void report(NodeAddress... addresses) {
+    public void report(NodeAddress... addresses) {
         members = IntStream.range(0, addresses.length)
                 .mapToObj(i -> new Member(
                         new NodeId("n" + (i + 1)),
@@ -202,7 +202,7 @@ final class FakeNode implements AutoCloseable {
     }
 
     /** Numbered requests in the order in which they arrived. */
-    List<Envelope> received() {
+    public List<Envelope> received() {
         return received;
     }
 

@@ -23,6 +23,7 @@ class HarnessTest {
         assertThat(Path.of("größe")).hasToString("größe");
         assertThat(TimeZone.getDefault().getRawOffset()).isZero();
         assertThat(System.getenv("FTQ_CONNECT")).isNull();
+        assertThat(System.getenv("FTQ_CONTEXT")).isNull();
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.springframework.boot.convert.DurationUnit;
 @ConfigurationProperties("ftqueue")
 record FtqProperties(
         @DefaultValue List<String> connect,
+        @Nullable String context,
         @DefaultValue("30s") Duration timeout,
         @DefaultValue("false") boolean inMemory,
         @DefaultValue Tls tls,
@@ -58,12 +59,16 @@ record FtqProperties(
     ClientOptions clientOptions(Map<String, String> environment) {
         Map<String, @Nullable String> given = new HashMap<>();
         given.put("ftqueue.connect", String.join(",", connect));
+        given.put("ftqueue.context", context);
         given.put("ftqueue.tls.certificate", tls.certificate());
         given.put("ftqueue.tls.private-key", tls.privateKey());
         given.put("ftqueue.tls.authority", tls.authority());
         given.put("ftqueue.tls.access-key", tls.accessKey());
         given.put("ftqueue.tls.cluster-name", tls.clusterName());
         Map<String, String> variables = new HashMap<>(environment);
+        if (!String.join("", connect).isBlank() || (context != null && !context.isBlank())) {
+            variables.keySet().removeAll(List.of("FTQ_CONNECT", "FTQ_CONTEXT"));
+        }
         given.forEach((property, value) -> {
             if (value != null && !value.isBlank()) {
                 variables.put(variable(property), value);
@@ -74,10 +79,20 @@ record FtqProperties(
         } catch (IllegalStateException e) {
             String message = String.valueOf(e.getMessage());
             for (String property : given.keySet()) {
-                message = message.replace(variable(property), property);
+                // A variable that is in effect keeps its name.
+                String value = environment.get(variable(property));
+                if (value == null || value.isBlank() || !value.equals(variables.get(variable(property)))) {
+                    message = message.replace(variable(property), property);
+                }
             }
             throw new IllegalStateException(message);
         }
+    }
+
+    /** A context may be given as text, with its key. */
+    @Override
+    public String toString() {
+        return "the properties below ftqueue";
     }
 
     private static String variable(String property) {

@@ -350,6 +350,19 @@ class StarterTest {
         }
     }
 
+    @Test
+    void thePropertyOfAContextReplacesTheVariables() {
+        application
+                .withPropertyValues("ftqueue.context=../client/src/test/resources/format-1.context")
+                .run(context -> assertThat(context.getBean(FtqProperties.class)
+                                .clientOptions(Map.of("FTQ_CONNECT", "127.0.0.1:1", "FTQ_CERTIFICATE", "other.pem"))
+                                .nodes())
+                        .hasToString("[a.example:7201, [::1]:7202]"));
+        bare.withPropertyValues("ftqueue.connect=127.0.0.1:1", "ftqueue.context=prod")
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining("both ftqueue.connect and ftqueue.context are set"));
+    }
+
     static class Hidden implements Cloneable {
         @FtqWorker("hidden")
         void run() {}

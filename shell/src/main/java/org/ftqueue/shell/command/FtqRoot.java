@@ -73,9 +73,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "In the shell: Tab completes commands, labels and nodes. Ctrl-C cancels a",
             "  command; a second Ctrl-C stops waiting for it. An open quote or a trailing",
             "  backslash continues on the next line. To exit, type quit, exit or Ctrl-D.",
-            "Which cluster: --connect, then --dir, then FTQ_CONNECT, then the current",
-            "  cluster, which you started or chose last ('ftq use'). An open shell keeps",
-            "  its cluster until you change it in that shell.",
+            "Which cluster: --connect, then --dir, then --context, then FTQ_CONNECT or",
+            "  FTQ_CONTEXT, then the current context, which you started or chose last",
+            "  ('ftq use'). An open shell keeps its cluster until you change it there.",
             "Exit codes: 0 applied, 1 rejected, 2 usage, 3 empty or timed out,",
             "  4 no quorum or unreachable, 5 authentication, 6 outcome unknown,",
             "  7 configuration, 70 bug, 74 node halted by its log, 130 interrupted."
@@ -279,6 +279,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         int code = parseAndRun(arguments, report);
         if (CONNECTION_FAILURES.contains(code)) {
             clients.clusters().forget();
+        } else if (code != ExitCode.INTERRUPTED.code()) {
+            clients.learnMembers(environment.state().contexts());
         }
         if (timed && timing) {
             double millis = (System.nanoTime() - startNanos) / 1e6;

@@ -67,7 +67,8 @@ record ScriptContext(boolean keepGoing, boolean echo, BatchReader.Mode mode, Lis
                         echo,
                         fromLine,
                         mode,
-                        () -> environment.state().temporary().isPresent()),
+                        () -> environment.state().temporary().isPresent(),
+                        caller.invocation().options().namesCluster()),
                 environment.out(),
                 err);
     }

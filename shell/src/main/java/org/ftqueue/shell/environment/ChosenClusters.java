@@ -1,6 +1,6 @@
 package org.ftqueue.shell.environment;
 
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +31,8 @@ public final class ChosenClusters {
      *
      * @throws Failure if there is none, or its files cannot be used
      */
-    public ClusterChoice choose(
-            Optional<String> connect, Optional<Path> directory, Credentials credentials, Environment environment) {
-        ClusterReference reference = ClusterReference.of(connect, directory, environment);
+    public ClusterChoice choose(ClusterOptions options, Credentials credentials, Environment environment) {
+        ClusterReference reference = ClusterReference.of(options, environment);
         List<Object> words = List.of(
                 reference.source(),
                 reference.text(),
@@ -47,7 +46,6 @@ public final class ChosenClusters {
             return before.choice();
         }
         FileVersions files = new FileVersions();
-        files.add(environment.state().fileAbout(reference));
         ClusterChoice choice = ClusterChoice.of(reference, environment, files).as(credentials, environment);
         // It does not matter that these were read first: the client itself looks for a renewal before each connection.
         tlsOf(choice).map(Tls::files).ifPresent(own -> {
@@ -57,6 +55,18 @@ public final class ChosenClusters {
         });
         chosen.put(words, new Chosen(choice, environment.variables(), files, keyOf(choice)));
         return choice;
+    }
+
+    /** Returns the choices that came from a remembered context. */
+    List<ClusterChoice> remembered() {
+        List<ClusterChoice> remembered = new ArrayList<>();
+        for (Chosen one : chosen.values()) {
+            if (one.choice().context().isPresent()
+                    && one.choice().context().get().name().isPresent()) {
+                remembered.add(one.choice());
+            }
+        }
+        return remembered;
     }
 
     /** Makes the next command choose again, because a cluster could not be reached or has refused the user. */

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.ReportedMembers;
 
 /**
  * The clients of one process: all its commands that go to one cluster share one, and so one session. Safe for use by
@@ -69,6 +70,22 @@ public final class Clients implements AutoCloseable {
     /** Returns the clusters that commands have chosen so far. */
     public ChosenClusters clusters() {
         return clusters;
+    }
+
+    /** Tells each remembered context the members of which its client has heard. Blocks only if they have changed. */
+    public void learnMembers(KnownContexts contexts) {
+        for (ClusterChoice choice : clusters.remembered()) {
+            for (FtqClient client : clientsOf(choice)) {
+                LearnedMembers.of(ReportedMembers.of(client)).ifPresent(members -> members.tell(choice, contexts));
+            }
+        }
+    }
+
+    private synchronized List<FtqClient> clientsOf(ClusterChoice choice) {
+        return clients.entrySet().stream()
+                .filter(client -> client.getKey().get(0).equals(choice.nodes()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** Who is logged in to chat. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ftqueue.client.ContextFile;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
@@ -32,20 +33,35 @@ import org.ftqueue.tls.TlsFiles;
  * @param config what the file says, when the choice was the directory of a cluster
  * @param group  what the file says, when the choice was the directory of a sequencer group
  * @param title  what people call it, if that is known before it answers
+ * @param context what gave the addresses and the identity, when the choice was a context without a directory
  */
 public record ClusterChoice(
         Source source,
         List<NodeAddress> nodes,
         Optional<ClusterConfig> config,
         Optional<GroupConfig> group,
-        Optional<String> title) {
+        Optional<String> title,
+        Optional<Context> context) {
 
     /** In the order in which they are asked. */
     public enum Source {
-        CONNECT_OPTION,
-        DIR_OPTION,
-        CONNECT_VARIABLE,
-        CURRENT
+        CONNECT_OPTION("--connect"),
+        DIR_OPTION("--dir"),
+        CONTEXT_OPTION("--context"),
+        CONNECT_VARIABLE(VARIABLE),
+        CONTEXT_VARIABLE(ClusterChoice.CONTEXT_VARIABLE),
+        CURRENT("the current cluster");
+
+        private final String words;
+
+        Source(String words) {
+            this.words = words;
+        }
+
+        /** Returns what a message calls it. */
+        public String words() {
+            return words;
+        }
     }
 
     /** Holds a cluster's configuration in its directory. */
@@ -54,10 +70,13 @@ public record ClusterChoice(
     /** Holds a sequencer group's. */
     public static final String GROUP_FILE = "group.yaml";
 
-    /** Is in the directory of a cluster that {@code ftq local start} made, once a leader has served. */
+    /** Is in the directory of a cluster that {@code ftq local start} made, once a leader has served, and in that of a local group. */
     public static final String FOUNDED_FILE = "founded";
 
     public static final String VARIABLE = "FTQ_CONNECT";
+
+    /** Holds the name of a remembered context, the path of a context file, or its text. */
+    public static final String CONTEXT_VARIABLE = "FTQ_CONTEXT";
 
     /** Names the file with the user's certificate, or holds its PEM text; so do the next two. */
     public static final String CERTIFICATE_VARIABLE = "FTQ_CERTIFICATE";
@@ -83,7 +102,7 @@ public record ClusterChoice(
 
     /** Of a Raft cluster, or of addresses alone. */
     public ClusterChoice(Source source, List<NodeAddress> nodes, Optional<ClusterConfig> config) {
-        this(source, nodes, config, Optional.empty(), Optional.empty());
+        this(source, nodes, config, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Whether it is a sequencer group. */
@@ -91,38 +110,46 @@ public record ClusterChoice(
         return nodes.get(0).protocol() == NodeAddress.Protocol.UDP;
     }
 
-    /**
-     * @param connect addresses separated by commas
-     * @param directory of a cluster that {@code ftq local start} made
-     */
-    public static ClusterChoice choose(Optional<String> connect, Optional<Path> directory, Environment environment) {
-        return of(ClusterReference.of(connect, directory, environment), environment, new FileVersions());
+    /** Returns the cluster of a command with these options, or throws a {@link Failure}. Reads files. */
+    public static ClusterChoice choose(ClusterOptions options, Environment environment) {
+        return of(ClusterReference.of(options, environment), environment, new FileVersions());
     }
 
-    /** @param files gets each file of the cluster's directory on which the result depends */
+    /** @param files gets each file on which the result depends */
     static ClusterChoice of(ClusterReference reference, Environment environment, FileVersions files) {
-        if (reference.directory().isEmpty()) {
-            return ofAddresses(reference.source(), reference.sourceName(), reference.text());
+        Source source = reference.source();
+        if (source == Source.CONNECT_OPTION || source == Source.CONNECT_VARIABLE) {
+            return ofAddresses(source, source.words(), reference.text());
         }
-        Path directory = reference.directory().get();
-        return ofDirectory(reference.source(), directory, reference.sourceName(), files)
-                .calledAsKnown(directory, environment);
+        KnownContexts known = environment.state().contexts();
+        files.add(known.file());
+        Optional<Path> directory = reference.directory(environment);
+        if (directory.isPresent()) {
+            return ofDirectory(source, directory.get(), source.words(), files)
+                    .calledAsKnown(directory.get(), environment);
+        }
+        Optional<String> name = reference.place(environment).flatMap(ClusterPlace::context);
+        name.map(known::fileOf).ifPresent(files::add);
+        return of(source, name.map(known::read).orElseGet(() -> Context.given(reference, environment, files)));
     }
 
-    /** Whether commands that name no cluster go to the one of {@code FTQ_CONNECT}. */
-    public static boolean variableDecides(Environment environment) {
-        return hasVariable(environment) && !environment.state().chosenHere();
-    }
-
-    public static boolean hasVariable(Environment environment) {
-        return !environment.variables().getOrDefault(VARIABLE, "").isBlank();
-    }
-
-    /** @param name of the place, as a failure has it */
-    public static ClusterChoice of(Source source, ClusterPlace place, String name) {
+    /**
+     * Returns the cluster of a directory or a remembered context. Reads files.
+     *
+     * @param name of the place, as a failure has it
+     */
+    public static ClusterChoice of(ClusterPlace place, String name, Environment environment) {
         return place.directory()
-                .map(directory -> ofDirectory(source, directory, name, new FileVersions()))
-                .orElseGet(() -> ofAddresses(source, name, place.text()));
+                .map(directory -> ofDirectory(Source.CURRENT, directory, name, new FileVersions()))
+                .orElseGet(
+                        () -> of(Source.CURRENT, environment.state().contexts().read(place.text())));
+    }
+
+    /** Returns the cluster of a context, reached as its identity. Reads files. */
+    public static ClusterChoice of(Source source, Context context) {
+        Optional<String> title = context.name().or(() -> context.content().get(ContextFile.Key.CLUSTER));
+        return new ClusterChoice(
+                source, context.nodes(), Optional.empty(), Optional.empty(), title, Optional.of(context));
     }
 
     private static ClusterChoice ofAddresses(Source source, String name, String text) {
@@ -183,40 +210,36 @@ public record ClusterChoice(
                 .orElseGet(() -> nodes.get(0).toString());
     }
 
+    /** Returns its name with its first address, as in {@code prod (a.example:7201)}; the address alone if no name is known. */
+    public String nameAndAddress() {
+        return title.map(name -> name + " (" + nodes.get(0) + ")").orElse("at " + nodes.get(0));
+    }
+
     /**
      * The same, reached as whom the options say. Without them the files of a cluster that has TLS do, since whoever can read them
-     * may do everything; and where addresses are all that is known, the variables, or with what the cluster was chosen. A key
+     * may do everything; and a context has its own identity; where addresses are all that is known, the variables do. A key
      * counts more than a certificate that was named no more clearly.
      */
     public ClusterChoice as(Credentials options, Environment environment) {
-        if (isGroup()) {
+        if (isGroup() || (context.isPresent() && options.isEmpty())) {
             return this;
         }
-        Credentials remembered = source == Source.CURRENT && config.isEmpty()
-                ? environment.state().credentialsFor(new ClusterPlace(NodeAddress.join(nodes)))
-                : Credentials.NONE;
+        Optional<Tls> own = nodes.get(0).tls();
         Optional<PemSource> named = source(options.certificate(), CERTIFICATE_VARIABLE, environment);
-        // What was remembered belongs to the certificate that was remembered.
-        Credentials kept = named.isPresent() ? Credentials.NONE : remembered;
-        Optional<PemSource> privateKey = source(options.privateKey(), PRIVATE_KEY_VARIABLE, environment)
-                .or(() -> kept.privateKey().map(PemSource::file));
-        Optional<PemSource> authority = source(options.authority(), AUTHORITY_VARIABLE, environment)
-                .or(() -> kept.authority().map(PemSource::file));
-        Optional<TlsFiles> files = named.or(() -> kept.certificate().map(PemSource::file))
-                .map(certificate -> new TlsFiles(certificate, privateKey, authority))
-                .or(() -> nodes.get(0)
-                        .tls()
-                        .map(Tls::files)
-                        .map(own -> authority.map(own::withAuthority).orElse(own)));
+        Optional<PemSource> privateKey = source(options.privateKey(), PRIVATE_KEY_VARIABLE, environment);
+        Optional<PemSource> authority = source(options.authority(), AUTHORITY_VARIABLE, environment);
+        Optional<TlsFiles> files = named.map(certificate -> new TlsFiles(certificate, privateKey, authority))
+                .or(() -> own.map(Tls::files)
+                        .map(kept -> authority.map(kept::withAuthority).orElse(kept)));
         Optional<Key> key = options.key().map(ClusterChoice::keyIn);
         if (key.isEmpty() && !options.hasPrivateKey()) {
             key = variable(KEY_VARIABLE, environment)
                     .map(text -> key(text, environment))
-                    .or(() -> kept.key().map(ClusterChoice::keyIn));
+                    .or(() -> own.flatMap(ClusterChoice::keyOf));
         }
         Optional<String> name = options.clusterName()
                 .or(() -> variable(CLUSTER_NAME_VARIABLE, environment))
-                .or(remembered::clusterName);
+                .or(() -> context.flatMap(given -> given.content().get(ContextFile.Key.CLUSTER)));
         if (key.isPresent()) {
             TlsFiles trusted = files.or(
                             () -> authority.map(ca -> TlsFiles.of(ca).withAuthority(ca)))
@@ -243,7 +266,7 @@ public record ClusterChoice(
 
     private Optional<String> variable(String name, Environment environment) {
         return Optional.ofNullable(environment.variables().get(name))
-                .filter(text -> !text.isBlank() && config.isEmpty());
+                .filter(text -> !text.isBlank() && config.isEmpty() && context.isEmpty());
     }
 
     private static Key key(String text, Environment environment) {
@@ -267,6 +290,12 @@ public record ClusterChoice(
         return authority -> Tls.ofKeyFile(authority, key);
     }
 
+    private static Optional<Key> keyOf(Tls tls) {
+        return tls.keyFile()
+                .<Key>map(file -> authority -> Tls.ofKeyFile(authority, file))
+                .or(() -> tls.key().map(key -> authority -> Tls.ofClient(authority, key)));
+    }
+
     /** An access key, as text or in a file. */
     private interface Key {
         Tls trusting(TlsFiles authority) throws IOException;
@@ -281,21 +310,21 @@ public record ClusterChoice(
             Tls read = identity.read();
             Optional<Tls> tls = Optional.of(clusterName.isPresent() ? read.inCluster(clusterName.get()) : read);
             List<NodeAddress> secured = nodes.stream().map(node -> node.as(tls)).toList();
-            return new ClusterChoice(source, secured, config, group, title);
+            return new ClusterChoice(source, secured, config, group, title, context);
         } catch (IOException e) {
             throw Failure.configuration(e.getMessage());
         }
     }
 
     private ClusterChoice called(String name) {
-        return new ClusterChoice(source, nodes, config, group, Optional.of(name));
+        return new ClusterChoice(source, nodes, config, group, Optional.of(name), context);
     }
 
     /** Two clusters may have the same name, and two directories too. */
     private ClusterChoice calledAsKnown(Path directory, Environment environment) {
         return environment
                 .state()
-                .clusters()
+                .contexts()
                 .at(ClusterPlace.of(directory))
                 .map(known -> called(known.name()))
                 .orElse(this);
@@ -334,6 +363,7 @@ public record ClusterChoice(
                 NodeAddress.parseList(config.address()),
                 Optional.empty(),
                 Optional.of(config),
+                Optional.empty(),
                 Optional.empty());
     }
 }

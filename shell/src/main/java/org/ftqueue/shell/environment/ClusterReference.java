@@ -2,48 +2,87 @@ package org.ftqueue.shell.environment;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.ftqueue.client.ContextFile;
 import org.ftqueue.shell.environment.ClusterChoice.Source;
+import org.ftqueue.shell.environment.KnownContexts.Known;
 
 /**
  * Names the cluster of a command, before any of the cluster's files is read.
  *
- * @param directory of a local cluster or group; empty if the text has addresses
- * @param text the addresses, or the directory as it was given
+ * @param text the value of the option or variable, or the {@linkplain ClusterPlace place} of the current context; may hold a secret
  */
-record ClusterReference(Source source, Optional<Path> directory, String text) {
+public record ClusterReference(Source source, String text) {
 
     /**
-     * Returns the first of {@code --connect}, {@code --dir}, {@code FTQ_CONNECT} and the current cluster.
+     * Returns the first of {@code --connect}, {@code --dir}, {@code --context}, the two variables and the current context; empty if none
+     * of them names a cluster.
      *
-     * @throws Failure if none of them names a cluster
+     * @throws Failure if the variables decide, and both are set
      */
-    static ClusterReference of(Optional<String> connect, Optional<Path> directory, Environment environment) {
-        if (connect.isPresent()) {
-            return new ClusterReference(Source.CONNECT_OPTION, Optional.empty(), connect.get());
+    public static Optional<ClusterReference> find(ClusterOptions options, Environment environment) {
+        if (options.connect().isPresent()) {
+            return named(Source.CONNECT_OPTION, options.connect().get());
+        } else if (options.directory().isPresent()) {
+            return named(Source.DIR_OPTION, options.directory().get().toString());
+        } else if (options.context().isPresent()) {
+            if (ContextFile.isText(options.context().get())) {
+                throw Failure.usage("--context takes a name or a file: other users can read a command line; "
+                        + ClusterChoice.CONTEXT_VARIABLE + " takes the text itself");
+            }
+            return named(Source.CONTEXT_OPTION, options.context().get());
+        } else if (!variableDecides(environment)) {
+            return environment.state().current().flatMap(place -> named(Source.CURRENT, place.text()));
         }
-        if (directory.isPresent()) {
-            return new ClusterReference(
-                    Source.DIR_OPTION, directory, directory.get().toString());
+        String addresses = variable(ClusterChoice.VARIABLE, environment);
+        String context = variable(ClusterChoice.CONTEXT_VARIABLE, environment);
+        if (!addresses.isEmpty() && !context.isEmpty()) {
+            throw Failure.configuration("both FTQ_CONNECT and FTQ_CONTEXT are set; unset one of them");
         }
-        if (ClusterChoice.variableDecides(environment)) {
-            String addresses = environment.variables().getOrDefault(ClusterChoice.VARIABLE, "");
-            return new ClusterReference(Source.CONNECT_VARIABLE, Optional.empty(), addresses);
-        }
-        ClusterPlace current = environment
-                .state()
-                .current()
-                .orElseThrow(() -> Failure.configuration(
-                        "no cluster is chosen: start one with 'ftq local start' or name one with --connect HOST:PORT"));
-        return new ClusterReference(Source.CURRENT, current.directory(), current.text());
+        return context.isEmpty() ? named(Source.CONNECT_VARIABLE, addresses) : named(Source.CONTEXT_VARIABLE, context);
     }
 
-    /** Returns what an error message calls the source. */
-    String sourceName() {
+    /** As {@link #find}, and throws a {@link Failure} if there is none. */
+    static ClusterReference of(ClusterOptions options, Environment environment) {
+        return find(options, environment)
+                .orElseThrow(() -> Failure.configuration("no cluster is chosen: start one with 'ftq local start', or"
+                        + " name one with --context NAME|FILE or --connect HOST:PORT"));
+    }
+
+    private static Optional<ClusterReference> named(Source source, String text) {
+        return Optional.of(new ClusterReference(source, text));
+    }
+
+    /** Returns whether commands without an option for their cluster go to that of {@code FTQ_CONNECT} or {@code FTQ_CONTEXT}. */
+    public static boolean variableDecides(Environment environment) {
+        boolean set = !variable(ClusterChoice.VARIABLE, environment).isEmpty()
+                || !variable(ClusterChoice.CONTEXT_VARIABLE, environment).isEmpty();
+        return set && !environment.state().chosenHere();
+    }
+
+    private static String variable(String name, Environment environment) {
+        return environment.variables().getOrDefault(name, "").strip();
+    }
+
+    /** Returns the place of the current or remembered context that this names; empty for anything else. Reads a file. */
+    public Optional<ClusterPlace> place(Environment environment) {
         return switch (source) {
-            case CONNECT_OPTION -> "--connect";
-            case DIR_OPTION -> "--dir";
-            case CONNECT_VARIABLE -> ClusterChoice.VARIABLE;
-            case CURRENT -> "the current cluster";
+            case CONNECT_OPTION, DIR_OPTION, CONNECT_VARIABLE -> Optional.empty();
+            case CONTEXT_OPTION, CONTEXT_VARIABLE ->
+                environment.state().contexts().named(text).map(Known::place);
+            case CURRENT -> Optional.of(new ClusterPlace(text));
         };
+    }
+
+    /** Returns the directory of the cluster or group; empty if it is known by its addresses. Reads a file. */
+    public Optional<Path> directory(Environment environment) {
+        return source == Source.DIR_OPTION
+                ? Optional.of(Path.of(text))
+                : place(environment).flatMap(ClusterPlace::directory);
+    }
+
+    /** Returns what a message calls the source. */
+    @Override
+    public String toString() {
+        return source.words();
     }
 }

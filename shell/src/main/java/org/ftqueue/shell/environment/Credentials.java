@@ -2,10 +2,15 @@ package org.ftqueue.shell.environment;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.client.ContextFile;
+import org.ftqueue.client.ContextFile.Key;
+import org.ftqueue.config.HomePath;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.KeyFile;
 import org.ftqueue.tls.PemContent;
+import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.TlsFiles;
 
 /**
@@ -34,24 +39,62 @@ public record Credentials(
         return equals(NONE);
     }
 
-    /** Whether they say who is trusted, so that nothing that was remembered for the same address applies. */
+    /** Whether they say who is trusted. */
     public boolean namesTrust() {
         return certificate.isPresent() || authority.isPresent();
     }
 
-    /** These, completed by the others. */
+    /**
+     * Returns those that the variables name.
+     *
+     * @throws Failure if a variable holds a certificate or a key itself
+     */
+    public static Credentials inVariables(Environment environment) {
+        return new Credentials(
+                fileIn(ClusterChoice.CERTIFICATE_VARIABLE, environment),
+                fileIn(ClusterChoice.KEY_VARIABLE, environment),
+                fileIn(ClusterChoice.PRIVATE_KEY_VARIABLE, environment),
+                fileIn(ClusterChoice.AUTHORITY_VARIABLE, environment),
+                Optional.ofNullable(environment.variables().get(ClusterChoice.CLUSTER_NAME_VARIABLE))
+                        .filter(name -> !name.isBlank()));
+    }
+
+    private static Optional<Path> fileIn(String variable, Environment environment) {
+        String value = environment.variables().getOrDefault(variable, "").strip();
+        if (PemSource.isText(value) || value.contains(AccessKey.PREFIX)) {
+            throw Failure.configuration(variable + " holds text, and a context remembers the paths of files; put the"
+                    + " text into a file, or name the cluster with FTQ_CONNECT");
+        }
+        return value.isEmpty() ? Optional.empty() : Optional.of(HomePath.of(value, environment.variables()));
+    }
+
+    /** These, completed by the others. A certificate with its private key needs no access key. */
     public Credentials or(Credentials others) {
         return new Credentials(
                 certificate.or(others::certificate),
-                key.or(others::key),
+                key.or(() -> others.key.filter(any -> !hasPrivateKey())),
                 privateKey.or(others::privateKey),
                 authority.or(others::authority),
                 clusterName.or(others::clusterName));
     }
 
-    /** The same, for the cluster of this name. */
-    public Credentials inCluster(Optional<String> name) {
-        return new Credentials(certificate, key, privateKey, authority, name);
+    /** Returns the context with these files. They replace all of its own if they {@linkplain #namesTrust say who is trusted}. */
+    public ContextFile namedIn(ContextFile context) {
+        key.ifPresent(Credentials::read);
+        ContextFile changed = context;
+        for (var line : Map.of(
+                        Key.CERTIFICATE_FILE, certificate,
+                        Key.ACCESS_KEY_FILE, key,
+                        Key.PRIVATE_KEY_FILE, privateKey,
+                        Key.AUTHORITY_FILE, authority)
+                .entrySet()) {
+            Optional<String> path = line.getValue()
+                    .map(file -> file.toAbsolutePath().normalize().toString());
+            if (path.isPresent() || namesTrust()) {
+                changed = changed.with(line.getKey(), path.orElse(""));
+            }
+        }
+        return clusterName.isPresent() ? changed.with(Key.CLUSTER, clusterName.get()) : changed;
     }
 
     /** Whether the certificate is one's own, and not only that of an authority. */

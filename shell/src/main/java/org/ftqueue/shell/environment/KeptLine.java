@@ -45,6 +45,16 @@ final class KeptLine {
         kept = Optional.of(line);
     }
 
+    /** For this process only. */
+    synchronized void setHere(String line) {
+        kept = Optional.of(line);
+    }
+
+    /** Makes the next {@link #get} read the file again. */
+    synchronized void reread() {
+        kept = Optional.empty();
+    }
+
     /** Wherever the one line stands, the other one does afterwards: in this process, in the file, or in both. */
     synchronized void replace(String before, Optional<String> after) {
         if (stored().equals(Optional.of(before))) {

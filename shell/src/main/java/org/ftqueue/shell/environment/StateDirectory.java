@@ -1,36 +1,33 @@
 package org.ftqueue.shell.environment;
 
-import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.client.ContextFile;
-import org.ftqueue.env.FileAccess;
-import org.ftqueue.shell.environment.KnownClusters.Known;
+import org.ftqueue.shell.environment.KnownContexts.Known;
 
 /** Where the shell keeps what outlives a command: {@code ${XDG_STATE_HOME:-~/.local/state}/ftqueue}. */
 public final class StateDirectory {
     /** Gives a program that {@code ftq work} runs the directory of its shell's temporary cluster. */
     public static final String TEMPORARY_VARIABLE = "FTQ_TEMPORARY_DIR";
 
-    private static final String CLUSTERS = "clusters";
-    private static final String CERTIFICATES = "certificates";
-
     private final Path path;
     private final KeptLine current;
     private final KeptLine currentRun;
-    private final KnownClusters clusters;
-    private final KnownCertificates certificates;
+    private final KnownContexts contexts;
     private volatile boolean chosenHere;
+
+    /** The last cluster of this machine that was current in this shell before it chose a context without a directory. */
+    private volatile Optional<Path> lastDirectory = Optional.empty();
+
     private volatile Optional<Path> temporary = Optional.empty();
 
     public StateDirectory(Path path) {
         this.path = path;
         this.current = new KeptLine(path.resolve("current"));
         this.currentRun = new KeptLine(path.resolve("current-causal"));
-        this.clusters = new KnownClusters(path.resolve(CLUSTERS), current::stored);
-        this.certificates = new KnownCertificates(path.resolve(CERTIFICATES));
+        this.contexts = new KnownContexts(path, current);
     }
 
     static StateDirectory of(Map<String, String> variables) {
@@ -65,20 +62,27 @@ public final class StateDirectory {
     }
 
     /**
-     * The cluster that commands go to unless they, or {@code FTQ_CONNECT}, name another. It stays the same as long as this
+     * The context that commands go to unless they, or a variable, name another cluster. It stays the same as long as this
      * process lives, whatever others start meanwhile.
      */
     public Optional<ClusterPlace> current() {
         if (temporary.isPresent()) {
             return temporary.map(ClusterPlace::of);
         }
-        try {
-            // Addresses would be a path too.
-            current.get().ifPresent(Path::of);
-            return current.get().map(ClusterPlace::new);
-        } catch (InvalidPathException neither) {
+        if (current.get()
+                        .map(ClusterPlace::new)
+                        .filter(ClusterPlace::isAddresses)
+                        .isPresent()
+                && !contexts.all().isEmpty()) {
+            // The list has converted it, in this process or in another.
+            current.reread();
+        }
+        Optional<ClusterPlace> place = current.get().map(ClusterPlace::new);
+        if (place.filter(one -> one.directory().isEmpty() && one.context().isEmpty())
+                .isPresent()) {
             throw damaged(current, "'ftq local start'");
         }
+        return place;
     }
 
     /** What is current now stays current in this process. Otherwise that begins with the first question. */
@@ -87,22 +91,18 @@ public final class StateDirectory {
         currentRun.get();
     }
 
-    /** The directory of the current cluster or, while that is one of addresses, of the last that was current before. */
+    /** The directory of the current context or, while that has none, of the last that was current before. */
     public Optional<Path> currentDirectory() {
         return current()
                 .flatMap(place -> place.directory()
-                        .or(() -> clusters.before(place).stream()
+                        .or(() -> lastDirectory)
+                        .or(() -> contexts.before(place).stream()
                                 .flatMap(known -> known.place().directory().stream())
                                 .findFirst()));
     }
 
-    public KnownClusters clusters() {
-        return clusters;
-    }
-
-    /** Commands that go to this cluster show this certificate or key, unless they are told of another. */
-    public void remember(ClusterPlace place, Credentials credentials) {
-        certificates.remember(place, credentials);
+    public KnownContexts contexts() {
+        return contexts;
     }
 
     /**
@@ -112,34 +112,38 @@ public final class StateDirectory {
      * @throws Failure if the name is not valid, or belongs to another cluster or identity
      */
     public void remember(String name, ContextFile context) {
-        Path file = ContextFile.fileOf(path, name);
-        try {
-            FileAccess.createDirectory(file.getParent());
-            context.write(file);
-        } catch (IOException e) {
-            throw Failure.notKept(file, e);
-        }
+        contexts.put(name, context);
     }
 
-    /** Returns the file that a choice of this cluster reads: for its name if it has a directory, and otherwise for credentials. */
-    Path fileAbout(ClusterReference cluster) {
-        return path.resolve(cluster.directory().isPresent() ? CLUSTERS : CERTIFICATES);
+    /** Removes a context from the list, with its copy of a key. If it was the current one, none is afterwards. */
+    public void forget(Known known) {
+        replaceCurrent(known.place(), Optional.empty());
+        contexts.forget(known);
     }
 
-    public Credentials credentialsFor(ClusterPlace place) {
-        return certificates.of(place);
+    /** Commands of this process and of later ones go there. */
+    public void makeCurrent(Known known) {
+        contexts.chosen(known);
+        current.set(known.place().text());
+        resolveForClients();
     }
 
     /**
-     * Commands of this process and of later ones go there.
+     * As above, for the cluster in a directory.
      *
-     * @param wish how to call it, if no other cluster is called so
+     * @param wish how to call it, if it has no name yet and no other context is called so
      */
-    public Known makeCurrent(ClusterPlace place, String wish) {
-        Known known = clusters.add(place, wish);
-        current.set(place.text());
-        resolveForClients();
+    public Known makeCurrent(ClusterPlace directory, String wish) {
+        Known known = contexts.add(directory, wish);
+        makeCurrent(known);
         return known;
+    }
+
+    /** Commands of this shell go there, whatever the variables say. Other processes do not learn of it. */
+    public void makeCurrentHere(ClusterPlace place) {
+        lastDirectory = current.get().isPresent() ? currentDirectory() : Optional.empty();
+        current.setHere(place.text());
+        chosenHere = true;
     }
 
     private void resolveForClients() {
@@ -159,13 +163,9 @@ public final class StateDirectory {
         resolveForClients();
     }
 
-    /** Whether the current cluster was chosen in this process, which counts more than {@code FTQ_CONNECT}. */
+    /** Whether the current cluster was chosen in this process, which counts more than the variables. */
     boolean chosenHere() {
         return chosenHere || temporary.isPresent();
-    }
-
-    public void chooseHere() {
-        chosenHere = true;
     }
 
     /** The directory of the run of data centres that was started last; a cluster may be current beside it. */

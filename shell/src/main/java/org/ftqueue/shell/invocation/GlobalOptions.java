@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RequestId;
-import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.environment.ClusterPlace;
+import org.ftqueue.shell.environment.ClusterReference;
 import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.NodeName;
@@ -35,6 +36,15 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             description = "Binary-protocol addresses of one or more nodes; udp://HOST:PORT,… for a sequencer group.")
     private String connect;
+
+    @Option(
+            names = "--context",
+            paramLabel = "NAME|FILE",
+            scope = ScopeType.INHERIT,
+            description =
+                    "The cluster and your identity there: a name that 'ftq use' lists, or a file from 'ftq invite'"
+                            + " (environment: FTQ_CONTEXT).")
+    private String context;
 
     @Option(
             names = "--certificate",
@@ -136,7 +146,8 @@ public final class GlobalOptions {
     /** Takes over what was not said here: lines of a script inherit from the command line that runs the script. */
     public void inherit(GlobalOptions outer) {
         inherited = Optional.of(outer);
-        if (connect == null && directory == null) {
+        if (!namesCluster()) {
+            context = outer.context;
             connect = outer.connect;
             directory = outer.directory;
             if (certificate == null && key == null) {
@@ -158,6 +169,7 @@ public final class GlobalOptions {
     public void forgetCluster() {
         inherited.ifPresent(GlobalOptions::forgetCluster);
         connect = null;
+        context = null;
         directory = null;
         certificate = null;
         key = null;
@@ -195,7 +207,8 @@ public final class GlobalOptions {
     GlobalOptions forCluster(ClusterPlace place) {
         GlobalOptions changed = forPerson();
         changed.directory = place.directory().orElse(null);
-        changed.connect = place.directory().isPresent() ? null : place.text();
+        changed.connect = null;
+        changed.context = place.context().orElse(null);
         changed.format = format;
         return changed;
     }
@@ -205,7 +218,7 @@ public final class GlobalOptions {
      * that is asked for again elsewhere would be carried out there.
      */
     public GlobalOptions anywhere(Environment environment) {
-        return connect != null || directory != null || ClusterChoice.variableDecides(environment)
+        return namesCluster() || ClusterReference.variableDecides(environment)
                 ? this
                 : environment.state().current().map(this::forCluster).orElse(this);
     }
@@ -214,6 +227,7 @@ public final class GlobalOptions {
     GlobalOptions forPerson() {
         GlobalOptions changed = new GlobalOptions();
         changed.connect = connect;
+        changed.context = context;
         changed.directory = directory;
         changed.certificate = certificate;
         changed.key = key;
@@ -234,6 +248,20 @@ public final class GlobalOptions {
 
     public Optional<Path> directory() {
         return Optional.ofNullable(directory);
+    }
+
+    public Optional<String> context() {
+        return Optional.ofNullable(context);
+    }
+
+    /** Returns the options that name a cluster. */
+    public ClusterOptions cluster() {
+        return new ClusterOptions(connect(), directory(), context());
+    }
+
+    /** Returns whether {@code --connect}, {@code --dir} or {@code --context} is given. */
+    public boolean namesCluster() {
+        return !cluster().isEmpty();
     }
 
     /** What the options say about TLS. */
@@ -299,6 +327,7 @@ public final class GlobalOptions {
         List<String> words = new ArrayList<>();
         connect().ifPresent(value -> words.addAll(List.of("--connect", value)));
         directory().ifPresent(value -> words.addAll(List.of("--dir", value.toString())));
+        context().ifPresent(value -> words.addAll(List.of("--context", value)));
         credentials().certificate().ifPresent(value -> words.addAll(List.of("--certificate", value.toString())));
         credentials().key().ifPresent(value -> words.addAll(List.of("--access-key", value.toString())));
         credentials().privateKey().ifPresent(value -> words.addAll(List.of("--private-key", value.toString())));

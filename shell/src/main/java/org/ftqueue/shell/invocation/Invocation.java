@@ -21,11 +21,13 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.ClusterReference;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
+import org.ftqueue.shell.environment.LearnedMembers;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.shell.local.LocalCluster;
@@ -123,12 +125,37 @@ public record Invocation(
     }
 
     public ClusterChoice cluster() {
-        return clients.clusters().choose(options.connect(), options.directory(), options.credentials(), environment);
+        return clients.clusters().choose(options.cluster(), options.credentials(), environment);
     }
 
-    /** {@code --dir}, or else the current cluster of this machine, or else the default one. */
+    /** Returns the directory of the cluster that commands go to; empty if there is none, or it is known by its addresses. */
+    public Optional<Path> clusterDirectory() {
+        return ClusterReference.find(options.cluster(), environment).flatMap(cluster -> cluster.directory(environment));
+    }
+
+    /**
+     * Returns the directory that {@code --dir}, {@code --context} or {@code FTQ_CONTEXT} names, for a command that starts, stops or
+     * disturbs processes of this machine.
+     *
+     * @throws Failure if {@code --context} names a context without a directory
+     */
+    public Optional<Path> namedDirectory() {
+        if (options.directory().isPresent() || options.connect().isPresent()) {
+            return options.directory();
+        }
+        boolean variable = environment.variables().containsKey(ClusterChoice.CONTEXT_VARIABLE)
+                && ClusterReference.variableDecides(environment);
+        Optional<Path> named = options.context().isPresent() || variable ? clusterDirectory() : Optional.empty();
+        if (named.isEmpty() && options.context().isPresent()) {
+            throw Failure.usage("this command is for a cluster that 'ftq local' runs, and --context "
+                    + options.context().get() + " names none; leave it out, or add --dir DIR");
+        }
+        return named;
+    }
+
+    /** The {@linkplain #namedDirectory named one}, or else the current cluster of this machine, or else the default one. */
     public LocalCluster localCluster() throws IOException {
-        Path path = options.directory()
+        Path path = namedDirectory()
                 .or(() -> environment.state().currentDirectory())
                 .orElseGet(() -> environment.state().defaultCluster());
         return LocalCluster.open(LocalDirectory.at(path));
@@ -159,6 +186,11 @@ public record Invocation(
                 view -> view.answering().isEmpty());
         if (seen.refusal().isPresent()) {
             throw new Failure(ExitCode.AUTHENTICATION, seen.refusal().get());
+        }
+        if (cluster.context().isPresent()) {
+            LearnedMembers.of(seen)
+                    .ifPresent(
+                            members -> members.tell(cluster, environment.state().contexts()));
         }
         return seen;
     }
@@ -222,32 +254,50 @@ public record Invocation(
     }
 
     /**
-     * Returns if it is all right to go on.
+     * Returns if it is all right to go on with a change of the cluster, which the question names.
      *
      * @param deed what is about to be done, as the question tells it
      * @throws Failure if nobody said yes
      */
     public void confirm(String deed) {
-        if (!options.yes() && !canAsk()) {
-            throw Failure.usage("this would " + deed + "; add --yes to confirm without a prompt");
-        }
-        if (!agrees(deed)) {
-            throw new Failure(ExitCode.REJECTED, "nothing was done");
-        }
+        confirm(deed, () -> "", this::agrees);
     }
 
     /** The same with details that take a request to find out. They are added only if a person is asked. */
     public void confirm(String deed, Supplier<String> details) {
-        confirm(options.yes() || !canAsk() ? deed : deed + details.get());
+        confirm(deed, details, this::agrees);
+    }
+
+    /** As {@link #confirm(String)}, for a change of files or of a database. The deed names them. */
+    public void confirmWithoutCluster(String deed) {
+        confirm(deed, () -> "", this::agreesWithoutCluster);
+    }
+
+    private void confirm(String deed, Supplier<String> details, Predicate<String> agrees) {
+        if (options.yes()) {
+            return;
+        }
+        if (!canAsk()) {
+            throw Failure.usage("this would " + deed + "; add --yes to confirm without a prompt");
+        }
+        if (!agrees.test(deed + details.get())) {
+            throw new Failure(ExitCode.REJECTED, "nothing was done");
+        }
     }
 
     /** Whether somebody wants it: by --yes, or by an answer. For commands that first show what they would do. */
     public boolean agrees(String deed) {
-        if (options.yes() || !canAsk()) {
-            return options.yes();
-        }
-        String answer =
-                ask("This will " + deed + ". Go on? [y/N] ").orElse("").strip().toLowerCase(Locale.ROOT);
+        return options.yes()
+                || (canAsk() && isYes("In the cluster " + cluster().nameAndAddress() + ", this will " + deed));
+    }
+
+    /** As {@link #agrees}, for a change of files or of a database. */
+    public boolean agreesWithoutCluster(String deed) {
+        return options.yes() || (canAsk() && isYes("This will " + deed));
+    }
+
+    private boolean isYes(String statement) {
+        String answer = ask(statement + ". Go on? [y/N] ").orElse("").strip().toLowerCase(Locale.ROOT);
         return Set.of("y", "yes").contains(answer);
     }
 

@@ -91,6 +91,8 @@ public final class LocalGroup extends LocalProcesses<Integer> {
         if (started.size() < ids().size()) {
             throw Failure.configuration(BUSY + " in " + root());
         }
+        Files.writeString(
+                root().resolve(ClusterChoice.FOUNDED_FILE), "'ftq sequencer local' has started this group.\n");
         return started;
     }
 

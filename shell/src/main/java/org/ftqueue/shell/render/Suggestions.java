@@ -20,7 +20,7 @@ public record Suggestions(List<String> clusterOptions) {
     private static final Pattern COMMAND = Pattern.compile("(?<='|: )ftq (?:"
             + "(?:queue|access|cluster|session|chat|schedule|batch|group) [a-z][a-z-]*|sequencer status|status|work|top|doctor|console"
             + "|((?:sequencer |causal )?local (?:start|stop|restart|heal|link)|causal link)"
-            + ")(?=[ ']|$)(?! --dir| --connect| --config)");
+            + ")(?=[ ']|$)(?! --dir| --connect| --context| --config)");
 
     public Suggestions {
         clusterOptions = List.copyOf(clusterOptions);

@@ -30,11 +30,18 @@ public final class BatchReader {
      * @param echo      print every line before its answer, comments included
      * @param fromLine  the number of the first line to run, from 1
      * @param temporary tells whether the shell has a temporary cluster
+     * @param namesCluster whether an option of the command line names the cluster
      */
-    public record Rules(boolean keepGoing, boolean echo, long fromLine, Mode mode, BooleanSupplier temporary) {
+    public record Rules(
+            boolean keepGoing,
+            boolean echo,
+            long fromLine,
+            Mode mode,
+            BooleanSupplier temporary,
+            boolean namesCluster) {
         /** Runs all lines. */
         public Rules(boolean keepGoing, boolean echo) {
-            this(keepGoing, echo, 1, Mode.RUN, () -> false);
+            this(keepGoing, echo, 1, Mode.RUN, () -> false, false);
         }
     }
 
@@ -125,10 +132,9 @@ public final class BatchReader {
                     + " would skip the start of a temporary cluster in line " + line.first() + " of " + source
                     + ", and send the rest to another cluster; run the whole script");
         }
-        if (line.statements().stream()
-                .anyMatch(statement -> statement.words().get(0).equals("use"))) {
-            err.moveTo(source + ", line " + line.first());
-            errors.failure("'use' is skipped too, so the commands go to the cluster that is chosen now");
+        if (!rules.namesCluster() && line.statements().stream().anyMatch(ClusterStatement.USE::isIn)) {
+            throw Failure.usage("--from-line " + rules.fromLine() + " would skip 'use' in line " + line.first() + " of "
+                    + source + ", and send the rest to another cluster; name the cluster with --context");
         }
     }
 
@@ -168,7 +174,7 @@ public final class BatchReader {
 
     private boolean goesOnAfter(Statement failed, int code, ScriptPosition position) {
         boolean mistake = code == ExitCode.USAGE.code() || code == ExitCode.BUG.code();
-        boolean fatal = rules.mode() != Mode.CHECK && leavesNoTemporaryCluster(failed);
+        boolean fatal = rules.mode() != Mode.CHECK && (leavesNoTemporaryCluster(failed) || isFailedChoice(failed));
         if (failed.ignoreFailure() && !fatal && !(mistake && rules.mode() != Mode.RUN)) {
             return true;
         }
@@ -184,7 +190,12 @@ public final class BatchReader {
 
     /** Returns whether this statement, which is skipped or has failed, should have given the shell its temporary cluster. */
     private boolean leavesNoTemporaryCluster(Statement statement) {
-        return !rules.temporary().getAsBoolean() && TemporaryStart.isIn(statement);
+        return !rules.temporary().getAsBoolean() && ClusterStatement.TEMPORARY_START.isIn(statement);
+    }
+
+    /** A {@code -} in front says that the script expects the failure. */
+    private static boolean isFailedChoice(Statement failed) {
+        return !failed.ignoreFailure() && failed.words().get(0).equals("use") && ClusterStatement.USE.isIn(failed);
     }
 
     /** Whoever read the answers has gone, and with them the reason to go on. */

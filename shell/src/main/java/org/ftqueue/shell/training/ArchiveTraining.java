@@ -85,7 +85,8 @@ final class ArchiveTraining {
 
     /** A command loads other classes than a node's JVM does: it has other options, and finds the current cluster. */
     private static void pushInOwnProcess() throws IOException, InterruptedException {
-        Path script = Files.write(Path.of("single.ftq"), List.of("use ./plain", "queue create single"));
+        Path script = Files.write(Path.of("single.ftq"), List.of("queue create single"));
+        ftq("use", "./plain");
         ftq("-f", script.toString());
         String launcher = System.getProperty("ftq.home") + "/bin/ftq";
         ProcessBuilder push = ChildProcesses.builder(List.of(launcher, "queue", "push", "single", "x"));

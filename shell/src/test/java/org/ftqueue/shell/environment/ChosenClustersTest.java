@@ -18,6 +18,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.certificate.CertifiedKey;
 import org.ftqueue.certificate.TestCompany;
+import org.ftqueue.client.ContextFile;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.shell.command.FtqRoot;
@@ -95,7 +96,8 @@ class ChosenClustersTest {
         NodeIdentity.heir("demo", new NodeId("n1"), restored, Level.FIRST).write(data);
         assertThat(node().clusterId()).contains(restored);
 
-        shell.state().makeCurrent(ClusterPlace.of(directory), "renamed");
+        KnownContexts known = shell.state().contexts();
+        known.rename(known.named("one").orElseThrow(), "renamed");
         assertThat(choose(shell).title()).contains("renamed");
         shell.state().useTemporary(cluster("temporary", 3));
         assertThat(node().port()).isEqualTo(3);
@@ -136,17 +138,20 @@ class ChosenClustersTest {
     void anotherKeyCounts() throws IOException {
         TestCompany.write(root, TestCompany.client(QUEUES, "ann"), QUEUES);
         Path file = Files.writeString(root.resolve("key"), key(1).text());
-        ClusterPlace place = new ClusterPlace("127.0.0.1:1");
-        shell.state().makeCurrent(place, "remote");
+        ContextFile plain = ContextFile.of(NodeAddress.parseList("127.0.0.1:1"));
+        shell.state().makeCurrent(shell.state().contexts().put("remote", plain));
         assertThat(node().tls()).isEmpty();
-        shell.state().remember(place, new Credentials(Optional.of(root.resolve("ca.crt")), Optional.of(file)));
+        shell.state()
+                .remember(
+                        "remote",
+                        new Credentials(Optional.of(root.resolve("ca.crt")), Optional.of(file)).namedIn(plain));
         NodeAddress before = node();
         assertThat(before.tls().orElseThrow().key()).contains(key(1));
 
         Files.writeString(file, key(2).text());
         assertThat(node()).isNotEqualTo(before);
         Environment other = shell.withVariables(Map.of("FTQ_ACCESS_KEY", key(3).text()));
-        assertThat(choose(other).nodes().get(0).tls().orElseThrow().key()).contains(key(3));
+        assertThat(choose(other).nodes().get(0).tls().orElseThrow().key()).contains(key(2));
     }
 
     /**
@@ -170,8 +175,8 @@ class ChosenClustersTest {
 
     /** Also checks that the next command gets the same choice. */
     private ClusterChoice choose(Environment environment) {
-        ClusterChoice choice = clusters.choose(Optional.empty(), Optional.empty(), Credentials.NONE, environment);
-        assertThat(clusters.choose(Optional.empty(), Optional.empty(), Credentials.NONE, environment))
+        ClusterChoice choice = clusters.choose(ClusterOptions.NONE, Credentials.NONE, environment);
+        assertThat(clusters.choose(ClusterOptions.NONE, Credentials.NONE, environment))
                 .isSameAs(choice);
         return choice;
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The order: --connect, --dir, FTQ_CONNECT, the current one. */
+/** The order: --connect, --dir, --context, FTQ_CONNECT or FTQ_CONTEXT, the current one. */
 class ClusterChoiceTest {
     @TempDir
     private Path temporary;
@@ -33,8 +33,9 @@ class ClusterChoiceTest {
     @Test
     void connectComesFirst() {
         withCurrentAndVariable("h:7203");
-        ClusterChoice choice =
-                ClusterChoice.choose(Optional.of("h:7201,[::1]:7299"), Optional.of(directory), world.build());
+        ClusterChoice choice = ClusterChoice.choose(
+                new ClusterOptions(Optional.of("h:7201,[::1]:7299"), Optional.of(directory), Optional.of("unknown")),
+                world.build());
         assertThat(choice.source()).isEqualTo(Source.CONNECT_OPTION);
         assertThat(choice.nodes()).containsExactly(new NodeAddress("h", 7201), new NodeAddress("::1", 7299));
         assertThat(choice.config()).isEmpty();
@@ -43,7 +44,8 @@ class ClusterChoiceTest {
     @Test
     void thenTheDirectory() {
         withCurrentAndVariable("h:7203");
-        ClusterChoice choice = ClusterChoice.choose(Optional.empty(), Optional.of(directory), world.build());
+        ClusterChoice choice = ClusterChoice.choose(
+                new ClusterOptions(Optional.empty(), Optional.of(directory), Optional.of("unknown")), world.build());
         assertThat(choice.source()).isEqualTo(Source.DIR_OPTION);
         assertThat(choice.nodes()).containsExactly(new NodeAddress("127.0.0.1", 7202));
         assertThat(choice.config()).isPresent();
@@ -84,7 +86,9 @@ class ClusterChoiceTest {
     @Test
     void aDirectoryWithoutAClusterIsNamed() {
         Environment environment = world.build();
-        assertThatThrownBy(() -> ClusterChoice.choose(Optional.empty(), Optional.of(temporary), environment))
+        assertThatThrownBy(() -> ClusterChoice.choose(
+                        new ClusterOptions(Optional.empty(), Optional.of(temporary), Optional.of("unknown")),
+                        environment))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining(temporary.toString());
     }
@@ -93,16 +97,31 @@ class ClusterChoiceTest {
     void whatWasChosenInThisShellCountsMoreThanTheVariable() {
         withCurrentAndVariable("h:7203");
         Environment here = world.build();
-        here.state().chooseHere();
+        here.state().makeCurrentHere(ClusterPlace.of(directory));
         assertThat(unnamed(here).source()).isEqualTo(Source.CURRENT);
         assertThat(unnamed(world.build()).source()).isEqualTo(Source.CONNECT_VARIABLE);
     }
 
     @Test
-    void theCurrentOneMayBeAddresses() {
-        world.build().state().makeCurrent(new ClusterPlace("h:7203, h:7204"), "office");
-        ClusterChoice choice = unnamed(world.build());
-        assertThat(choice.nodes()).containsExactly(new NodeAddress("h", 7203), new NodeAddress("h", 7204));
+    void aContextComesBeforeTheVariablesAndMayBeALocalCluster() {
+        withCurrentAndVariable("h:7203");
+        world.variable("FTQ_CONTEXT", "unknown");
+        ClusterChoice choice = ClusterChoice.choose(
+                new ClusterOptions(Optional.empty(), Optional.empty(), Optional.of("current")), world.build());
+        assertThat(choice.source()).isEqualTo(Source.CONTEXT_OPTION);
+        assertThat(choice.nodes()).containsExactly(new NodeAddress("127.0.0.1", 7204));
+    }
+
+    @Test
+    void bothVariablesTogetherAreRefused() {
+        withCurrentAndVariable("h:7203");
+        world.variable("FTQ_CONTEXT", "ftq-context: 1\naddresses: h:7205\n");
+        assertThatThrownBy(() -> unnamed(world.build())).hasMessageContaining("both FTQ_CONNECT and FTQ_CONTEXT");
+        world.variable("FTQ_CONNECT", "");
+        assertThat(unnamed(world.build()).nodes()).containsExactly(new NodeAddress("h", 7205));
+        world.variable("FTQ_CONTEXT", "prod");
+        assertThatThrownBy(() -> unnamed(world.build()))
+                .hasMessage("FTQ_CONTEXT: 'prod' is neither a remembered context nor a file; there are current");
     }
 
     @Test
@@ -120,7 +139,9 @@ class ClusterChoiceTest {
 
     @Test
     void aClusterThatIsKnownByItsAddressIsCalledAsItSays() {
-        ClusterChoice choice = ClusterChoice.choose(Optional.of("h:7201,h:7202"), Optional.empty(), world.build());
+        ClusterChoice choice = ClusterChoice.choose(
+                new ClusterOptions(Optional.of("h:7201,h:7202"), Optional.empty(), Optional.of("unknown")),
+                world.build());
         assertThat(choice.title(Optional.of("office"))).isEqualTo("office");
         assertThat(choice.title(Optional.of("local"))).isEqualTo("h:7201");
         assertThat(choice.title(Optional.empty())).isEqualTo("h:7201");
@@ -132,11 +153,13 @@ class ClusterChoiceTest {
 
     /** Where a command goes that names no cluster. */
     private static ClusterChoice unnamed(Environment environment) {
-        return ClusterChoice.choose(Optional.empty(), Optional.empty(), environment);
+        return ClusterChoice.choose(ClusterOptions.NONE, environment);
     }
 
     private String title(Path cluster) {
-        return ClusterChoice.choose(Optional.empty(), Optional.of(cluster), world.build())
+        return ClusterChoice.choose(
+                        new ClusterOptions(Optional.empty(), Optional.of(cluster), Optional.of("unknown")),
+                        world.build())
                 .title(Optional.of("local"));
     }
 

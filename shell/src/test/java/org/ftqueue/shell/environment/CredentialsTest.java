@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.certificate.CertifiedKey;
 import org.ftqueue.certificate.TestCompany;
+import org.ftqueue.client.ContextFile;
+import org.ftqueue.client.NodeAddress;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.tls.AccessKey;
@@ -49,7 +51,7 @@ class CredentialsTest {
     /** Returns the identity of the next command without options. */
     private Tls next() {
         Environment environment = world.build();
-        return ClusterChoice.choose(Optional.empty(), Optional.empty(), environment)
+        return ClusterChoice.choose(ClusterOptions.NONE, environment)
                 .as(Credentials.NONE, environment)
                 .nodes()
                 .get(0)
@@ -79,6 +81,35 @@ class CredentialsTest {
         assertThat(world.run("use", "127.0.0.1:4", "--certificate", directory.toString()))
                 .isZero();
         assertNextIsAnn();
+    }
+
+    @Test
+    void aContextHoldsACertificateAndFollowsItsRenewal() throws IOException {
+        Path file = directory.resolve("ann.context");
+        write(ann, file);
+        world.variable("FTQ_CONTEXT", file.toString());
+        Tls running = next();
+        assertThat(running.identity().key()).isEqualTo(ann.key());
+
+        CertifiedKey renewed = TestCompany.client(QUEUES, "ann");
+        write(renewed, file);
+        assertThat(running.identity().key()).isEqualTo(renewed.key());
+    }
+
+    private static void write(CertifiedKey holder, Path file) throws IOException {
+        String pem = TestCompany.keyOf(holder) + TestCompany.pem(holder.chain()) + TestCompany.certificates(ROOT);
+        ContextFile.ofCertificate("test", "ann", NodeAddress.parseList(NOWHERE), pem)
+                .write(file);
+    }
+
+    @Test
+    void useRemembersTheFilesThatVariablesName() {
+        world.variable("FTQ_CERTIFICATE", directory.toString());
+        assertThat(world.run("use", NOWHERE)).as(world.err()).isZero();
+        world.variable("FTQ_CERTIFICATE", ann.pem());
+        assertNextIsAnn();
+        assertThat(world.run("use", "127.0.0.1:4")).isEqualTo(7);
+        assertThat(world.err()).contains("FTQ_CERTIFICATE holds text");
     }
 
     @Test
@@ -156,6 +187,8 @@ class CredentialsTest {
                 assertHidden(world, "queue", "list", "--connect", NOWHERE, "--debug", option, secret);
                 assertHidden(world, "queue", "list", "--connect", NOWHERE, "--debug", option + "=" + secret);
             }
+            assertHidden(world, "queue", "list", "--debug", "--context", secret);
+            assertHidden(world, "queue", "list", "--debug", "--context", "ftq-context: 1\n" + secret);
             assertHidden(world, "cert", "show", secret);
             assertHidden(world, "access", "revoke-certificate", "--", secret);
             assertHidden(world, "config", "check", config, "--set", "tls.certificate=" + secret);

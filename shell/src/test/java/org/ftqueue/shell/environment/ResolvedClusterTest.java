@@ -56,6 +56,7 @@ class ResolvedClusterTest {
     private ClusterPlace use(String directory, String file, String text) throws IOException {
         Path path = Files.createDirectories(home.resolve(directory));
         Files.writeString(path.resolve(file), text);
+        Files.writeString(path.resolve(ClusterChoice.FOUNDED_FILE), "");
         ClusterPlace place = ClusterPlace.of(path);
         state().makeCurrent(place, directory);
         return place;

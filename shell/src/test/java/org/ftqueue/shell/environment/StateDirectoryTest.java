@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ftqueue.shell.environment.KnownClusters.Known;
+import org.ftqueue.client.ContextFile;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,7 +81,7 @@ class StateDirectoryTest {
         process().makeCurrent(two, "local");
         process().makeCurrent(three, "local");
         process().makeCurrent(one, "local");
-        KnownClusters clusters = process().clusters();
+        KnownContexts clusters = process().contexts();
         assertThat(clusters.all())
                 .containsExactly(new Known("local-2", two), new Known("local-3", three), new Known("local", one));
         assertThat(clusters.before(three)).extracting(Known::place).containsExactly(two);
@@ -91,20 +93,20 @@ class StateDirectoryTest {
     void whatWasStoppedIsNotWhatWasCurrentBefore() {
         process().makeCurrent(one, "one");
         process().makeCurrent(two, "two");
-        process().clusters().retire(two);
+        process().contexts().retire(two);
         process().replaceCurrent(two, Optional.of(one));
         process().makeCurrent(three, "three");
-        assertThat(process().clusters().before(three)).extracting(Known::place).containsExactly(one, two);
-        process().clusters().retire(new ClusterPlace("10.0.0.1:7201"));
-        assertThat(process().clusters().all()).hasSize(3);
+        assertThat(process().contexts().before(three)).extracting(Known::place).containsExactly(one, two);
+        process().contexts().retire(new ClusterPlace("10.0.0.1:7201"));
+        assertThat(process().contexts().all()).hasSize(3);
     }
 
     @Test
     void whatWasDeletedIsNotKnownAnyMore() throws IOException {
         process().makeCurrent(one, "local");
-        process().makeCurrent(new ClusterPlace("10.0.0.1:7201"), "office");
+        chooseOffice();
         Files.delete(one.directory().orElseThrow().resolve(ClusterChoice.FILE));
-        assertThat(process().clusters().all()).extracting(Known::name).containsExactly("office");
+        assertThat(process().contexts().all()).extracting(Known::name).containsExactly("office");
         assertThat(process().makeCurrent(two, "local").name()).isEqualTo("local");
     }
 
@@ -113,16 +115,55 @@ class StateDirectoryTest {
         Path file = temporary.resolve("state/current");
         Files.createDirectories(file.getParent());
         Files.writeString(file, one + "\n");
-        assertThat(process().clusters().all()).containsExactly(new Known("one", one));
+        assertThat(process().contexts().all()).containsExactly(new Known("one", one));
         process().makeCurrent(two, "two");
-        assertThat(process().clusters().before(two)).containsExactly(new Known("one", one));
+        assertThat(process().contexts().before(two)).containsExactly(new Known("one", one));
     }
 
     @Test
     void aClusterOfThisMachineIsStillMeantWhileTheCurrentOneIsElsewhere() {
         process().makeCurrent(one, "one");
-        process().makeCurrent(new ClusterPlace("10.0.0.1:7201"), "office");
+        chooseOffice();
         assertThat(process().currentDirectory()).isEqualTo(one.directory());
+    }
+
+    @Test
+    void whatTheLastReleaseKnewByAddressBecomesAContext() throws IOException {
+        Path state = Files.createDirectories(temporary.resolve("state"));
+        Files.writeString(state.resolve("current"), "a:7201, b:7201\n");
+        Files.writeString(state.resolve("clusters"), "one\t" + one + "\nc:7201\tc:7201\nprod\ta:7201, b:7201\n");
+        Files.writeString(state.resolve("certificates"), "a:7201, b:7201\t\t/ann.key\t\t/ca.crt\tprod\n");
+        StateDirectory open = process();
+        open.settle();
+
+        assertThat(process().current()).contains(new ClusterPlace("prod"));
+
+        assertThat(open.current()).contains(new ClusterPlace("prod"));
+        assertThat(process().contexts().all()).extracting(Known::name).containsExactly("one", "c-7201", "prod");
+        assertThat(process().contexts().read("prod").content().text()).isEqualTo("""
+                ftq-context: 1
+                cluster: prod
+                addresses: a:7201, b:7201
+                authority-file: /ca.crt
+                access-key-file: /ann.key
+                """);
+    }
+
+    @Test
+    void onlyDirectoriesLeaveAFullList() throws IOException {
+        chooseOffice();
+        for (int i = 0; i <= 50; i++) {
+            process().makeCurrent(cluster("c" + i), "c" + i);
+        }
+        assertThat(process().contexts().all())
+                .extracting(Known::name)
+                .hasSize(51)
+                .startsWith("office", "c1");
+    }
+
+    private void chooseOffice() {
+        StateDirectory state = process();
+        state.makeCurrent(state.contexts().put("office", ContextFile.of(NodeAddress.parseList("10.0.0.1:7201"))));
     }
 
     private StateDirectory process() {

@@ -12,6 +12,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,9 +61,9 @@ class FailureReportTest {
         world.build().state().makeCurrent(new ClusterPlace("/srv/five"), "five");
         assertThat(report(new GlobalOptions().anywhere(world.build()), "qPop", "1"))
                 .endsWith(" ftq --request-id 12-0.1 --dir /srv/five qPop 1\n");
-        world.build().state().makeCurrent(new ClusterPlace("h:7201"), "office");
+        world.build().state().makeCurrent(new Known("office", new ClusterPlace("office")));
         assertThat(report(new GlobalOptions().anywhere(world.build()), "qPop", "1"))
-                .endsWith(" ftq --request-id 12-0.1 --connect h:7201 qPop 1\n");
+                .endsWith(" ftq --request-id 12-0.1 --context office qPop 1\n");
         world.variable("FTQ_CONNECT", "h:7202");
         assertThat(report(new GlobalOptions().anywhere(world.build()), "qPop", "1"))
                 .endsWith(" ftq --request-id 12-0.1 qPop 1\n");

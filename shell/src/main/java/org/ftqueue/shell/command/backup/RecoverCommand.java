@@ -232,7 +232,7 @@ public final class RecoverCommand extends ShellCommand {
 
     private static void confirm(Recovery recovery, Invocation shell) {
         String abandon = recovery.abandoned().isEmpty() ? "" : "abandon " + names(recovery.abandoned()) + " and ";
-        shell.confirm(abandon + "make " + recovery.newest().id() + " the only node of a new cluster");
+        shell.confirmWithoutCluster(abandon + "make " + recovery.newest().id() + " the only node of a new cluster");
     }
 
     private static void report(Recovery recovery, Recovery.Recovered recovered, List<String> story, Invocation shell) {

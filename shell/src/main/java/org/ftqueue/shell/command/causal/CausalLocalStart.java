@@ -101,7 +101,7 @@ final class CausalLocalStart extends ShellCommand {
             throw Failure.configuration(
                     "data centres of the run in " + run.root() + " are running; 'ftq causal local stop' stops them");
         }
-        shell.confirm("delete all that the run in " + run.root() + " has written");
+        shell.confirmWithoutCluster("delete all that the run in " + run.root() + " has written");
         for (int id : run.ids()) {
             FileTree.delete(run.directory(id));
         }

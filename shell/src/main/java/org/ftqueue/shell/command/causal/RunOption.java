@@ -45,8 +45,9 @@ final class RunOption {
     }
 
     static void refuseConnect(Invocation shell) {
-        if (shell.options().connect().isPresent()) {
-            throw Failure.usage("--connect is for queues and chat; data centres are named by --config FILE, or by --dir"
+        if (shell.options().connect().isPresent() || shell.options().context().isPresent()) {
+            throw Failure.usage((shell.options().connect().isPresent() ? "--connect" : "--context")
+                    + " is for queues and chat; data centres are named by --config FILE, or by --dir"
                     + " DIR of 'ftq causal local start'");
         }
     }

@@ -6,9 +6,11 @@ import java.util.Optional;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ConfigException;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.environment.ClusterPlace;
+import org.ftqueue.shell.environment.Context;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.KnownClusters.Known;
+import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.StateDirectory;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
@@ -56,8 +58,8 @@ public final class ClusterSwitch {
     }
 
     /**
-     * Its processes have ended. If it was the current one, the one before it is current again, if that answers. No older
-     * one is: commands that fail do less harm than commands to a cluster that nobody thinks of any more.
+     * Its processes have ended. If it was the current one, the one before it is current again, if that is local and
+     * answers. No other one is: commands that fail do less harm than commands to a cluster that nobody thinks of any more.
      *
      * @param forGood its directory will be deleted, so that it cannot stay the current one
      */
@@ -66,8 +68,11 @@ public final class ClusterSwitch {
             return;
         }
         ClusterPlace place = ClusterPlace.of(directory);
-        List<Known> before = state.clusters().before(place).stream().limit(1).toList();
-        state.clusters().retire(place);
+        List<Known> before = state.contexts().before(place).stream()
+                .limit(1)
+                .filter(known -> known.place().isLocal())
+                .toList();
+        state.contexts().retire(place);
         if (!state.isCurrent(place, true) && !state.isCurrent(place, false)) {
             return;
         }
@@ -81,40 +86,39 @@ public final class ClusterSwitch {
         back.ifPresent(known -> say(known, choice(known.place()), true));
     }
 
-    /**
-     * Somebody wants this one: here, whatever was said before, and in shells that begin later.
-     *
-     * @param wish how to call it, if no other cluster is called so
-     */
-    void chosen(ClusterPlace place, String wish) {
+    /** Throws a {@link Failure} if this shell cannot change its cluster. */
+    void requireChoice() {
         if (state.temporary().isPresent()) {
-            throw Failure.usage("this shell has a temporary cluster, and keeps it to its end; add " + option(place)
-                    + " to a command for another one");
-        }
-        ClusterChoice cluster = choice(place);
-        Known known = state.makeCurrent(place, wish);
-        // Not before it is written down: a shell that fails to change its cluster stays where it is.
-        shell.outer().ifPresent(line -> {
-            line.forgetCluster();
-            state.chooseHere();
-        });
-        say(known, cluster, true);
-        if (shell.outer().isPresent() && ClusterChoice.hasVariable(shell.environment())) {
-            remark("elsewhere " + ClusterChoice.VARIABLE + " decides");
+            throw Failure.usage("this shell has a temporary cluster, and keeps it to its end; add --context, --dir or"
+                    + " --connect to a command for another one");
         }
     }
 
-    private static ClusterChoice choice(ClusterPlace place) {
-        return ClusterChoice.of(ClusterChoice.Source.CURRENT, place, "the cluster");
+    /** The user has chosen this context: in a script or at the prompt for that shell, and otherwise for all later commands. */
+    void chosen(Known known) {
+        ClusterChoice cluster = choice(known.place());
+        if (shell.outer().isPresent()) {
+            state.makeCurrentHere(known.place());
+            shell.outer().get().forgetCluster();
+            remark("commands now go to " + nameAndPlace(known) + ", in this shell only");
+        } else {
+            state.makeCurrent(known);
+            say(known, cluster, true);
+        }
+    }
+
+    private ClusterChoice choice(ClusterPlace place) {
+        return ClusterChoice.of(place, "the cluster", shell.environment());
+    }
+
+    private ClusterOptions ofShell() {
+        return shell.outer().map(GlobalOptions::cluster).orElse(ClusterOptions.NONE);
     }
 
     /** Where the next command of this shell or user goes that names no cluster; empty if there is no such cluster. */
     Optional<ClusterChoice> current() {
         try {
-            return Optional.of(ClusterChoice.choose(
-                    shell.outer().flatMap(GlobalOptions::connect),
-                    shell.outer().flatMap(GlobalOptions::directory),
-                    shell.environment()));
+            return Optional.of(ClusterChoice.choose(ofShell(), shell.environment()));
         } catch (Failure | ConfigException none) {
             return Optional.empty();
         }
@@ -131,24 +135,30 @@ public final class ClusterSwitch {
             return;
         }
         ClusterChoice next = decided.get();
-        if (next.meets(cluster)) {
+        if (next.meets(cluster) && contextName(next).equals(contextName(cluster))) {
             if (changed) {
-                remark("commands now go to " + current);
+                remark("commands now go to " + nameAndPlace(current));
             }
             return;
         }
-        boolean variable = next.source() == ClusterChoice.Source.CONNECT_VARIABLE;
-        String why = variable
-                ? ClusterChoice.VARIABLE + " is set"
-                : (next.source() == ClusterChoice.Source.DIR_OPTION ? "--dir" : "--connect") + " was given before";
+        String source = next.source().words();
+        String why = source + (ofShell().isEmpty() ? " is set" : " was given before");
         String there = shell.outer().isPresent()
                 ? "'use " + ShellWord.of(current.name()) + "' changes that"
-                : "for " + current.name() + " add " + option(current.place()) + ", or unset " + ClusterChoice.VARIABLE;
+                : "for " + current.name() + " add " + option(current.place()) + ", or unset " + source;
         remark("commands still go to " + NodeAddress.join(next.nodes()) + ", because " + why + "; " + there);
     }
 
+    private static Optional<String> contextName(ClusterChoice choice) {
+        return choice.context().flatMap(Context::name);
+    }
+
+    private String nameAndPlace(Known known) {
+        return known.name() + " (" + SeenCluster.where(known, shell.environment()) + ")";
+    }
+
     private static String option(ClusterPlace place) {
-        return (place.directory().isPresent() ? "--dir " : "--connect ") + ShellWord.of(place);
+        return (place.directory().isPresent() ? "--dir " : "--context ") + ShellWord.of(place);
     }
 
     private void remark(String line) {

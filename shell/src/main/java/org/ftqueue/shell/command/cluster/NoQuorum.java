@@ -11,7 +11,6 @@ import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.shell.command.doctor.LocalPorts;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -69,10 +68,7 @@ public final class NoQuorum {
     /** With the command that starts the cluster, if it is one of this machine and was stopped. */
     private static Failure startable(Failure failure, boolean silent, ClusterChoice cluster, Invocation shell)
             throws IOException {
-        Optional<Path> directory = shell.options()
-                .directory()
-                .or(() -> shell.environment().state().current().flatMap(ClusterPlace::directory))
-                .filter(path -> cluster.config().isPresent() || cluster.group().isPresent());
+        Optional<Path> directory = shell.clusterDirectory();
         if (!silent || directory.isEmpty() || !isStopped(cluster, directory.get())) {
             return failure;
         }

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.ftqueue.client.ContextFile;
 import org.ftqueue.config.ConfigException;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
-import org.ftqueue.shell.environment.KnownClusters.Known;
+import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.ParallelWithTimeout;
 import org.ftqueue.shell.environment.ParallelWithTimeout.Ended;
 import org.ftqueue.shell.invocation.Invocation;
@@ -43,8 +43,7 @@ record SeenCluster(Known known, Optional<ClusterChoice> choice, String state, bo
 
     private static SeenCluster unseen(Known known, Environment environment) {
         try {
-            ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, known.place(), known.name())
-                    .as(Credentials.NONE, environment);
+            ClusterChoice choice = ClusterChoice.of(known.place(), known.name(), environment);
             return new SeenCluster(known, Optional.of(choice), "unreachable", false);
         } catch (Failure | ConfigException damaged) {
             return new SeenCluster(known, Optional.empty(), "unreadable", false);
@@ -70,6 +69,16 @@ record SeenCluster(Known known, Optional<ClusterChoice> choice, String state, bo
 
     private SeenCluster as(String newState, boolean newAnswers) {
         return new SeenCluster(known, choice, newState, newAnswers);
+    }
+
+    /** Returns its directory, or the addresses that were given for it. */
+    static String where(Known known, Environment environment) {
+        return environment
+                .state()
+                .contexts()
+                .contentOf(known)
+                .flatMap(context -> context.get(ContextFile.Key.ADDRESSES))
+                .orElse(known.place().text());
     }
 
     /** Whether commands that go to the one go to the other. */

@@ -1,53 +1,44 @@
 package org.ftqueue.shell.command.cluster;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.HomePath;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.ClusterPlace;
-import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.Credentials;
+import org.ftqueue.shell.environment.Context;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.GroupView;
-import org.ftqueue.shell.environment.KnownClusters.Known;
+import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.StateDirectory;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.tls.Tls;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "use",
         description = {
-            "Choose the current cluster for commands, or list the clusters that you have started or chosen.",
-            "In a shell, the choice applies to that shell and to shells started later; other open shells keep",
-            "their cluster. --connect, --dir and FTQ_CONNECT override an earlier choice.",
+            "Choose the current context, or list the remembered ones. A context is a cluster and your identity there.",
+            "The current context applies to later ftq commands without --connect, --dir, --context, FTQ_CONNECT or",
+            "FTQ_CONTEXT. In a script or at the prompt, the choice applies only to that shell.",
             "Plain output has four columns, separated by tabs: name, current, state, place."
         },
         footer = {
             "",
             "Examples:",
-            "  ftq use                     list clusters, and mark the current one",
-            "  ftq use five                choose by name",
-            "  ftq use ../five             choose by directory",
-            "  ftq use 10.0.0.11:7201      choose by the address of a node",
-            "  ftq use 10.0.0.11:7201 --certificate ann.pem      the same with TLS; both are remembered",
-            "  ftq use 10.0.0.11:7201 --authority ca.crt --access-key ann.key"
+            "  ftq use                     list the contexts, and mark the current one",
+            "  ftq use prod                choose by name",
+            "  ftq use ann.context         keep a copy of a file from 'ftq invite', and choose it",
+            "  ftq use ../five             choose a local cluster by its directory",
+            "  ftq use 10.0.0.11:7201 --as staging               choose by the address of a node",
+            "  ftq use 10.0.0.11:7201 --certificate ann.pem      the same with TLS; the path is remembered",
+            "  ftq use --forget staging"
         })
 public final class UseCommand extends ShellCommand {
-    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("name"),
             Column.everywhere("current").rank(1),
@@ -56,85 +47,67 @@ public final class UseCommand extends ShellCommand {
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "CLUSTER",
-            description = "The cluster's name in the list, its directory, or HOST:PORT of some of its nodes.")
-    private String cluster;
+            paramLabel = "CONTEXT",
+            description = "A name in the list, a context file, a cluster's directory, or HOST:PORT of some nodes.")
+    private String context;
+
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "Remember it under this name (default: the name that it has, or that of the cluster).")
+    private String name;
+
+    @Option(names = "--forget", paramLabel = "NAME", description = "Remove a context, and its copy of a key.")
+    private String forgotten;
 
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
-        StateDirectory state = shell.environment().state();
-        List<Known> known = state.clusters().all();
-        if (cluster == null) {
-            list(shell, known);
-            return ExitCode.APPLIED;
-        }
-        Optional<Known> named =
-                known.stream().filter(one -> one.name().equals(cluster)).findFirst();
-        ClusterPlace place = named.map(Known::place).orElseGet(() -> place(shell, known));
-        Credentials given = shell.options().credentials();
-        // With another certificate or CA it may be another cluster, so what was remembered does not count.
-        ClusterChoice.Source source =
-                given.namesTrust() ? ClusterChoice.Source.CONNECT_OPTION : ClusterChoice.Source.CURRENT;
-        ClusterChoice choice =
-                ClusterChoice.of(source, place, "'" + cluster + "'").as(given, shell.environment());
-        new ClusterSwitch(shell).chosen(place, choice.title(answeredName(choice)));
-        if (place.directory().isEmpty()) {
-            Credentials all = given.namesTrust() ? given : given.or(state.credentialsFor(place));
-            Credentials kept = all.inCluster(all.clusterName().or(() -> provenName(shell, choice)));
-            if (!kept.isEmpty()) {
-                state.remember(place, kept);
-            }
+        if (forgotten != null && (context != null || name != null)) {
+            throw Failure.usage("--forget NAME stands alone");
+        } else if (forgotten != null) {
+            forget(shell);
+        } else if (context != null) {
+            ClusterSwitch current = new ClusterSwitch(shell);
+            current.requireChoice();
+            current.chosen(new UsedContext(shell, Optional.ofNullable(name)).remember(context));
+        } else if (name != null) {
+            throw Failure.usage("--as needs a context to name, as in 'ftq use ann.context --as prod'");
+        } else {
+            list(shell);
         }
         return ExitCode.APPLIED;
     }
 
-    /** The name in the certificates of the nodes. An access key depends on it, so a slow handshake gets more time. */
-    private static Optional<String> provenName(Invocation shell, ClusterChoice choice) {
-        Optional<Tls> withKey =
-                choice.nodes().get(0).tls().filter(tls -> tls.key().isPresent());
-        if (withKey.isPresent() && withKey.get().clusterReached().isEmpty()) {
-            ClusterView.of(choice, Collections.min(List.of(shell.deadline(), HANDSHAKE_TIMEOUT)));
-        }
-        return withKey.flatMap(Tls::clusterReached);
-    }
-
-    /** An address does not tell whose it is. */
-    private static Optional<String> answeredName(ClusterChoice choice) {
-        if (choice.title().isPresent()) {
-            return choice.title();
-        }
-        return choice.isGroup()
-                ? GroupView.of(choice, Invocation.NODE_PATIENCE).name()
-                : ClusterView.of(choice, Invocation.NODE_PATIENCE).name();
-    }
-
-    private ClusterPlace place(Invocation shell, List<Known> known) {
-        Path path = Invocation.checked(
-                () -> HomePath.of(cluster, shell.environment().variables()));
-        if (Files.isDirectory(path)) {
-            return ClusterPlace.of(path);
-        }
-        try {
-            return new ClusterPlace(NodeAddress.join(NodeAddress.parseList(cluster)));
-        } catch (IllegalArgumentException notOne) {
-            String names = known.stream().map(Known::name).collect(Collectors.joining(", "));
-            throw Failure.usage("'" + cluster + "' is not a cluster that you have started, a directory or HOST:PORT; "
-                    + (known.isEmpty() ? "'ftq local start' starts one" : "there are " + names));
+    private void forget(Invocation shell) {
+        StateDirectory state = shell.environment().state();
+        Known known = state.contexts()
+                .named(forgotten)
+                .orElseThrow(() -> Failure.usage("there is no context '" + forgotten + "'; "
+                        + state.contexts().choices()));
+        boolean wasCurrent = state.isCurrent(known.place(), true) || state.isCurrent(known.place(), false);
+        state.forget(known);
+        if (wasCurrent) {
+            shell.output().remark(forgotten + " was the current context; choose another one with 'ftq use'");
         }
     }
 
-    private void list(Invocation shell, List<Known> known) throws InterruptedException {
+    private static void list(Invocation shell) throws InterruptedException {
+        List<Known> known = shell.environment().state().contexts().all();
         Optional<ClusterChoice> current = new ClusterSwitch(shell).current();
+        // Two contexts of one cluster differ in their identity.
+        Optional<String> currentName = current.flatMap(ClusterChoice::context).flatMap(Context::name);
         List<List<Cell>> rows = new ArrayList<>();
         boolean listed = false;
         for (SeenCluster seen : SeenCluster.look(known, shell.environment())) {
-            boolean isCurrent = current.filter(seen::isReachedBy).isPresent();
+            boolean isCurrent = currentName
+                    .map(seen.known().name()::equals)
+                    .orElseGet(() -> current.filter(seen::isReachedBy).isPresent());
             listed |= isCurrent;
             rows.add(Cell.row(
                     seen.known().name(),
                     isCurrent,
                     seen.state(),
-                    seen.known().place().text()));
+                    SeenCluster.where(seen.known(), shell.environment())));
         }
         shell.print(Result.rows("clusters", COLUMNS, rows));
         if (!listed && shell.output().forPeople()) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.config.ConfigException;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
@@ -63,11 +64,9 @@ public final class CompleteWordsCommand extends ShellCommand {
 
     /** The cluster that the line means, which is not always that of the one who asks. */
     private static ClusterChoice cluster(Invocation shell, List<String> line) {
-        Optional<String> connect =
-                valueOf("--connect", line).or(() -> shell.options().connect());
-        Optional<Path> directory =
-                valueOf("--dir", line).map(Path::of).or(() -> shell.options().directory());
-        return ClusterChoice.choose(connect, directory, shell.environment())
+        ClusterOptions typed = new ClusterOptions(
+                valueOf("--connect", line), valueOf("--dir", line).map(Path::of), valueOf("--context", line));
+        return ClusterChoice.choose(typed.isEmpty() ? shell.options().cluster() : typed, shell.environment())
                 .as(shell.options().credentials(), shell.environment());
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.ClusterPlace;
+import org.ftqueue.shell.environment.ClusterReference;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
@@ -38,12 +38,7 @@ public final class SubjectOptions {
     Optional<Supplier<ClusterChoice>> currentGroup(Invocation shell) throws IOException {
         boolean current = file == null
                 && !isNamed(shell)
-                && shell.environment()
-                        .state()
-                        .current()
-                        .flatMap(ClusterPlace::directory)
-                        .filter(SubjectOptions::isGroup)
-                        .isPresent();
+                && shell.clusterDirectory().filter(SubjectOptions::isGroup).isPresent();
         return current ? Optional.of(shell::cluster) : Optional.empty();
     }
 
@@ -55,24 +50,15 @@ public final class SubjectOptions {
 
     /** Of the local cluster that is meant, if it is one. */
     private static Optional<Path> directory(Invocation shell) throws IOException {
-        Optional<Path> chosen = shell.options().directory();
-        if (shell.options().connect().isPresent()) {
-            return Optional.empty();
-        }
-        if (chosen.isPresent()) {
+        Optional<Path> chosen = shell.clusterDirectory();
+        if (chosen.isPresent() && isNamed(shell)) {
             raftCluster(shell);
             return Optional.of(LocalCluster.open(LocalDirectory.at(chosen.get()))
                     .directory()
                     .root());
         }
-        return fromVariable(shell)
-                ? Optional.empty()
-                // A sequencer group that happens to be the current one has no nodes to check; see currentGroup.
-                : shell.environment()
-                        .state()
-                        .current()
-                        .flatMap(ClusterPlace::directory)
-                        .filter(root -> !isGroup(root));
+        // A sequencer group that happens to be the current one has no nodes to check; see currentGroup.
+        return chosen.filter(root -> !isGroup(root));
     }
 
     private static boolean isGroup(Path root) {
@@ -84,17 +70,12 @@ public final class SubjectOptions {
     }
 
     private static boolean isNamed(Invocation shell) {
-        return shell.options().connect().isPresent()
-                || shell.options().directory().isPresent()
-                || fromVariable(shell)
+        return shell.options().namesCluster()
+                || ClusterReference.variableDecides(shell.environment())
                 || shell.environment()
                         .state()
                         .current()
                         .filter(place -> place.directory().isEmpty())
                         .isPresent();
-    }
-
-    private static boolean fromVariable(Invocation shell) {
-        return ClusterChoice.variableDecides(shell.environment());
     }
 }

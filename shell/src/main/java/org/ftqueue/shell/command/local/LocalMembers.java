@@ -70,7 +70,7 @@ final class LocalMembers {
             Optional<Member> leaving = change.members().stream()
                     .filter(member -> member.id().equals(id))
                     .findFirst();
-            shell.confirm("remove " + id + " from the cluster and delete its data");
+            shell.forDirectory(cluster.root()).confirm("remove " + id + " from the cluster and delete its data");
             if (leaving.isPresent()) {
                 change.carryOut(leaving, Optional.empty(), false);
             }

@@ -59,8 +59,9 @@ public final class TemporaryOption {
         if (temporary) {
             return create(shell);
         }
-        if (shell.options().directory().isPresent()) {
-            return shell.options().directory().get();
+        Optional<Path> named = shell.namedDirectory();
+        if (named.isPresent()) {
+            return named.get();
         }
         Optional<Path> own = shell.environment().state().temporary();
         Optional<Kind> other = Arrays.stream(Kind.values())
@@ -82,8 +83,8 @@ public final class TemporaryOption {
         GlobalOptions outer = shell.outer()
                 .orElseThrow(() -> Failure.usage("a temporary cluster ends with its script or prompt, so --temporary"
                         + " works only there: ftq -e 'local start --temporary; …'"));
-        if (isInLine("--dir") || isInLine("--connect")) {
-            throw Failure.usage("--temporary chooses a new directory; leave out --dir and --connect");
+        if (isInLine("--dir") || isInLine("--connect") || isInLine("--context")) {
+            throw Failure.usage("--temporary chooses a new directory; leave out --dir, --connect and --context");
         }
         Path root = shell.state().startTemporary(shell.temporaryDirectory());
         // The rest of this command, and the later ones, go there whatever the outer command line says.

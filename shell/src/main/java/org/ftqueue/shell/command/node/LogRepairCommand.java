@@ -62,7 +62,7 @@ final class LogRepairCommand extends ShellCommand {
         shell.output()
                 .remark("Risk: an acknowledged entry is lost if a leader is elected that does not have it. If the other"
                         + " nodes have a leader now, it sends the entries again. A single node has no other copy.");
-        shell.confirm("cut " + tail.file() + " at byte " + tail.position() + " and drop "
+        shell.confirmWithoutCluster("cut " + tail.file() + " at byte " + tail.position() + " and drop "
                 + entries(tail.first(), tail.last()) + ", and any later entry that cannot be read");
     }
 

@@ -67,7 +67,7 @@ final class NodeReaddress extends ShellCommand {
                     migration.moves().stream().flatMap(NodeReaddress::rows).toList()));
             if (migration.moves().isEmpty()) {
                 shell.output().remark("the log of " + node + " has the addresses of " + file + " already");
-            } else if (shell.agrees("write these addresses into the log of " + node)) {
+            } else if (shell.agreesWithoutCluster("write these addresses into the log of " + node)) {
                 shell.output().remark("done; the files as they were are in " + migration.apply());
             } else {
                 shell.output().remark("nothing was changed; add --yes to write this into the log of " + node);

@@ -202,7 +202,7 @@ final class UnsentCommand extends ShellCommand {
         if (!calls.isEmpty()) {
             parts.add(calls.size() + (calls.size() == 1 ? " call" : " calls"));
         }
-        shell.confirm((send ? "send" : "give up") + " the pushes of " + String.join(" and ", parts));
+        shell.confirmWithoutCluster((send ? "send" : "give up") + " the pushes of " + String.join(" and ", parts));
     }
 
     private void repair(Invocation shell, StoredPushes unsent, List<Call> calls) throws SQLException {

@@ -44,12 +44,11 @@ final class SequencerLocal extends CommandGroup {
     /** {@code --dir}, or else the current group, or else the one in the state directory. */
     private static LocalGroup group(Invocation shell) throws IOException {
         Path usual = shell.environment().state().defaultGroup();
-        Path path = shell.options()
-                .directory()
+        Path path = shell.namedDirectory()
                 .or(() -> shell.environment().state().currentDirectory())
                 .orElse(usual);
         Path root = LocalGroup.resolved(path);
-        boolean chosen = shell.options().directory().isPresent()
+        boolean chosen = shell.namedDirectory().isPresent()
                 || shell.environment().state().temporary().isPresent()
                 || LocalGroup.existsIn(root);
         return LocalGroup.open(chosen ? root : LocalGroup.resolved(usual));

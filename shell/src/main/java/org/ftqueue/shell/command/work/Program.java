@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,17 +33,17 @@ final class Program implements AutoCloseable {
     private final List<String> command;
     private final Supplier<Map<String, String>> secrets;
     private final List<String> inheritedSecrets;
-    private final Optional<TemporaryCluster> temporary;
+    private final ProgramCluster cluster;
     private final Watchdog watchdog;
 
     private Program(
             List<String> command,
             Supplier<Map<String, String>> secrets,
             List<String> inheritedSecrets,
-            Optional<TemporaryCluster> temporary,
+            ProgramCluster cluster,
             Watchdog watchdog) {
         this.inheritedSecrets = inheritedSecrets;
-        this.temporary = temporary;
+        this.cluster = cluster;
         this.command = command;
         this.secrets = secrets;
         this.watchdog = watchdog;
@@ -55,10 +54,7 @@ final class Program implements AutoCloseable {
      * @throws Failure if there is no such program
      */
     static Program of(
-            List<String> words,
-            Supplier<Map<String, String>> secrets,
-            Optional<TemporaryCluster> temporary,
-            Environment environment)
+            List<String> words, Supplier<Map<String, String>> secrets, ProgramCluster cluster, Environment environment)
             throws IOException {
         String name = words.get(0);
         if (!isThere(name, environment)) {
@@ -69,7 +65,7 @@ final class Program implements AutoCloseable {
         }
         List<String> inherited = ErrorTail.secretsIn(environment.variables());
         if (!SearchPath.has("setsid", environment)) {
-            return new Program(words, secrets, inherited, temporary, Watchdog.none());
+            return new Program(words, secrets, inherited, cluster, Watchdog.none());
         }
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(words);
@@ -77,7 +73,7 @@ final class Program implements AutoCloseable {
                 List.copyOf(command),
                 secrets,
                 inherited,
-                temporary,
+                cluster,
                 Watchdog.start(Path.of(System.getProperty("java.io.tmpdir"), SOCKETS)));
     }
 
@@ -108,7 +104,7 @@ final class Program implements AutoCloseable {
             Files.write(file, input);
             ProcessBuilder builder = ChildProcesses.builder(command).redirectInput(file.toFile());
             String mark = MARKS + RUNS.incrementAndGet();
-            temporary.ifPresent(cluster -> cluster.nameIn(builder.environment()));
+            cluster.nameIn(builder.environment());
             builder.environment().putAll(secrets.get());
             builder.environment().keySet().removeIf(ItemVariables::isOfAnItem);
             if (variables.containsKey("TRACEPARENT")) {

@@ -233,7 +233,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         try (Program program = Program.of(
                 words.subList(labels.size(), words.size()),
                 secrets(shell),
-                TemporaryCluster.of(shell),
+                ProgramCluster.of(shell, passSecrets),
                 shell.environment())) {
             return work(options, program, shell);
         }
@@ -265,6 +265,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         return () -> {
             Map<String, String> secrets =
                     new HashMap<>(ChildProcesses.secrets(shell.environment().variables()));
+            secrets.remove(ClusterChoice.CONTEXT_VARIABLE);
             tls.flatMap(Tls::key).ifPresent(key -> secrets.put(ClusterChoice.KEY_VARIABLE, key.text()));
             return secrets;
         };

@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.Validity;
+import org.ftqueue.client.ContextFile;
+import org.ftqueue.client.ContextFile.Key;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.Environment;
@@ -53,10 +56,10 @@ class UseCommandTest {
         assertThat(world.run("use", one.toString())).isZero();
         assertThat(current()).isEqualTo(one.toString());
         assertThat(world.run("use", "127.0.0.1:3,127.0.0.1:4")).isZero();
-        assertThat(current()).isEqualTo("127.0.0.1:3, 127.0.0.1:4");
+        assertThat(current()).isEqualTo("127-0-0-1-3");
         assertThat(world.err())
                 .isEqualTo("commands now go to two (" + two + ")\ncommands now go to one (" + one
-                        + ")\ncommands now go to 127.0.0.1:3 (127.0.0.1:3, 127.0.0.1:4)\n");
+                        + ")\ncommands now go to 127-0-0-1-3 (127.0.0.1:3, 127.0.0.1:4)\n");
         assertThat(world.out()).isEmpty();
     }
 
@@ -74,10 +77,10 @@ class UseCommandTest {
         assertThat(world.run("use", address)).isZero();
         assertThat(chosen(Optional.empty())).contains(ann);
         world.variable("FTQ_CERTIFICATE", bob.toString());
-        assertThat(chosen(Optional.empty())).contains(bob);
+        assertThat(chosen(Optional.empty())).contains(ann);
     }
 
-    /** With the certificate beside it. What is named in the command counts more than a variable, and that more than memory. */
+    /** With the certificate beside it. What is named in the command counts more than the context, and a variable does not count. */
     @Test
     void soIsAnAccessKey() throws IOException {
         Path ann = identity("ann");
@@ -94,12 +97,9 @@ class UseCommandTest {
         assertThat(chosen(Optional.empty())).contains(authority);
         assertThat(choice(Optional.of(ann)).flatMap(Tls::key)).isEmpty();
         world.variable("FTQ_ACCESS_KEY", second.text());
-        assertThat(choice(Optional.empty()).flatMap(Tls::key)).contains(second);
-        assertThat(choice(Optional.of(authority)).flatMap(Tls::key)).contains(second);
-        assertThat(choice(Optional.of(ann)).flatMap(Tls::key)).isEmpty();
         world.variable("FTQ_CERTIFICATE", ann.toString());
-        world.variable("FTQ_ACCESS_KEY", "");
-        assertThat(choice(Optional.empty()).flatMap(Tls::key)).isEmpty();
+        assertThat(choice(Optional.empty()).flatMap(Tls::key)).contains(first);
+        assertThat(choice(Optional.of(authority)).flatMap(Tls::key)).contains(first);
     }
 
     /** It would stand in the list of processes, and must not stand in a message as well. */
@@ -125,7 +125,7 @@ class UseCommandTest {
 
     private Optional<Tls> choice(Optional<Path> option) {
         Environment next = world.build();
-        return ClusterChoice.choose(Optional.empty(), Optional.empty(), next)
+        return ClusterChoice.choose(ClusterOptions.NONE, next)
                 .as(new Credentials(option, Optional.empty()), next)
                 .nodes()
                 .get(0)
@@ -145,7 +145,7 @@ class UseCommandTest {
         assertThat(world.run("use", "three")).isEqualTo(2);
         assertThat(world.run("use", temporary.toString())).isEqualTo(7);
         assertThat(world.err())
-                .contains("'three' is not a cluster that you have started, a directory or HOST:PORT; there are")
+                .contains("'three' is not a remembered context, a file, a directory or HOST:PORT; there are")
                 .contains("there is no cluster in " + temporary);
         assertThat(current()).isEqualTo(one.toString());
     }
@@ -169,8 +169,9 @@ class UseCommandTest {
         assertThat(world.run("--deadline", "100ms", "-e", "use two; queue list"))
                 .isEqualTo(4);
         assertThat(world.err())
-                .startsWith("commands now go to two (" + two + ")\nelsewhere FTQ_CONNECT decides\n")
+                .startsWith("commands now go to two (" + two + "), in this shell only\n")
                 .contains("127.0.0.1:2");
+        assertThat(current()).isEqualTo(one.toString());
         assertThat(world.run("--deadline", "100ms", "--dir", two.toString(), "-e", "use one; queue list"))
                 .isEqualTo(4);
         assertThat(world.err().lines().reduce((first, last) -> last))
@@ -179,15 +180,72 @@ class UseCommandTest {
                 .contains("127.0.0.1:1");
     }
 
-    /** Otherwise the next command would go to a third cluster, which nobody has named. */
+    /** Otherwise the next command would go to a cluster that the script does not mean. */
     @Test
-    void aShellThatCannotChangeItsClusterStaysWhereItIs() throws IOException {
+    void aScriptThatCannotChangeItsClusterStops() throws IOException {
         Path notADirectory = Files.createFile(temporary.resolve("file"));
         world = new TestEnvironment(notADirectory);
         String lines = "use " + two + "; queue list";
         assertThat(world.run("--keep-going", "--deadline", "100ms", "--connect", "127.0.0.1:8", "-e", lines))
                 .isEqualTo(7);
-        assertThat(world.err()).contains("set XDG_STATE_HOME").contains("127.0.0.1:8");
+        assertThat(world.err()).contains("set XDG_STATE_HOME").doesNotContain("127.0.0.1:8");
+    }
+
+    @Test
+    void aScriptIsNotResumedAfterItsChoiceUnlessTheClusterIsNamed() throws IOException {
+        String script = Files.writeString(temporary.resolve("a.ftq"), "use two\necho on\n")
+                .toString();
+        assertThat(world.run("-f", script, "--from-line", "2")).isEqualTo(2);
+        assertThat(world.run("-f", script, "--from-line", "2", "--context", "two"))
+                .isZero();
+        assertThat(world.out()).isEqualTo("on\n");
+    }
+
+    @Test
+    void aFileIsCopiedAndReplacesOnlyTheSameIdentity() throws IOException {
+        ContextFile shop = invitation();
+        world.build().state().remember("prod", shop.with(Key.IDENTITY, "admin"));
+        assertThat(current()).isEqualTo(one.toString());
+        Path file = temporary.resolve("shop.context");
+        shop.write(file);
+        assertThat(world.run("use", file.toString())).as(world.err()).isZero();
+        assertThat(world.run("use", file.toString(), "--as", "prod")).isEqualTo(7);
+        assertThat(world.err()).contains("'ftq use --forget prod'");
+
+        AccessKey renewed = AccessKey.of(new byte[AccessKey.RANDOM_BYTES]);
+        shop.with(Key.ACCESS_KEY, renewed.text()).write(file);
+        assertThat(world.run("use", file.toString())).isZero();
+        Files.delete(file);
+
+        assertThat(current()).isEqualTo("prod-shop");
+        assertThat(choice(Optional.empty()).flatMap(Tls::key)).contains(renewed);
+        assertThat(world.run("use")).isZero();
+        assertThat(world.out()).contains("prod\tno\t", "prod-shop\tyes\t").hasLineCount(4);
+    }
+
+    @Test
+    void aContextIsRenamedAndForgottenWithItsKey() throws IOException {
+        world.build().state().remember("prod", invitation());
+        Path files = temporary.resolve("state/ftqueue/contexts");
+        assertThat(world.run("use", "prod", "--as", "../up")).isEqualTo(2);
+        assertThat(world.run("use", "prod", "--as", "two")).isEqualTo(7);
+        assertThat(world.run("use", "two", "--as", "second")).isZero();
+        assertThat(world.run("use", two.toString())).isZero();
+        assertThat(world.run("use", "prod", "--as", "live")).isZero();
+        assertThat(current()).isEqualTo("live");
+        assertThat(files.toFile().list()).containsExactly("live.context");
+
+        assertThat(world.run("use", "--forget", "live")).isZero();
+        assertThat(world.run("use", "--forget", "live")).isEqualTo(2);
+
+        assertThat(world.err()).endsWith("there is no context 'live'; there are one, second\n");
+        assertThat(world.build().state().current()).isEmpty();
+        assertThat(files).isEmptyDirectory();
+    }
+
+    private static ContextFile invitation() throws IOException {
+        return ContextFile.read(Path.of("../ratis-node/client/src/test/resources/format-1.context"))
+                .with(Key.ADDRESSES, "127.0.0.1:3");
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.shell.environment.TestEnvironment;
@@ -55,7 +54,7 @@ class ProgramTest {
         return Program.of(
                 List.of("sh", "-c", script, directory.toString()),
                 Map::of,
-                Optional.empty(),
+                ProgramCluster.INHERITED,
                 new TestEnvironment(directory)
                         .variable("PATH", System.getenv("PATH"))
                         .build());

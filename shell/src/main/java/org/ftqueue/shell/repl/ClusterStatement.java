@@ -11,27 +11,35 @@ import org.ftqueue.config.HomePath;
 import org.ftqueue.shell.environment.Failure;
 
 /**
- * Recognises the statements that start a temporary cluster. If one is skipped or fails, the faults after it would hit the user's own
- * cluster. It goes by the words, since the statement may have a mistake that keeps it from being parsed.
+ * The statements that decide the cluster of the following ones. If one is skipped or fails, the rest of the script would go to another
+ * cluster. They are recognised by their words, since the statement may have a mistake that keeps it from being parsed.
  */
-final class TemporaryStart {
-    private TemporaryStart() {}
+enum ClusterStatement {
+    TEMPORARY_START,
+    USE;
 
-    /** Returns whether the statement starts one, also in a file that it includes. Reads those files. */
-    static boolean isIn(Statement statement) {
+    /** Returns whether the statement is of this kind, or includes a file that has one. Reads those files. */
+    boolean isIn(Statement statement) {
         return isIn(statement.words(), new HashSet<>());
     }
 
-    private static boolean isIn(List<String> words, Set<Path> seen) {
+    private boolean isIn(List<String> words, Set<Path> seen) {
         if (words.get(0).equals("source")) {
             return words.stream().skip(1).anyMatch(word -> isInFile(word, seen));
         }
-        return !words.get(0).equals("echo")
-                && words.containsAll(List.of("local", "start"))
-                && words.stream().anyMatch(word -> word.startsWith("--temporary"));
+        return switch (this) {
+            case TEMPORARY_START ->
+                !words.get(0).equals("echo")
+                        && words.containsAll(List.of("local", "start"))
+                        && words.stream().anyMatch(word -> word.startsWith("--temporary"));
+            case USE ->
+                words.get(0).equals("use")
+                        && words.size() > 1
+                        && words.stream().noneMatch(word -> word.startsWith("--forget"));
+        };
     }
 
-    private static boolean isInFile(String name, Set<Path> seen) {
+    private boolean isInFile(String name, Set<Path> seen) {
         try {
             Path file = HomePath.of(name, System.getenv());
             if (!Files.isRegularFile(file) || !seen.add(file.toRealPath())) {

@@ -1,0 +1,55 @@
+package org.ftqueue.shell.environment;
+
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.util.Collections;
+import java.util.List;
+import org.ftqueue.client.ContextFile;
+import org.ftqueue.client.ContextFile.Key;
+import org.ftqueue.tls.PemContent;
+import org.ftqueue.tls.PemSource;
+
+/** Decides whether a new context may take the place and the name of a remembered one. */
+final class SameContext {
+    private static final List<Key> FILES =
+            List.of(Key.CERTIFICATE_FILE, Key.PRIVATE_KEY_FILE, Key.AUTHORITY_FILE, Key.ACCESS_KEY_FILE);
+
+    private SameContext() {}
+
+    /** Returns whether both lead to one cluster: by its CA and name, by its id, or else by an address and its name. */
+    static boolean hasCluster(ContextFile old, ContextFile next) {
+        if (old.holdsIdentity() && next.holdsIdentity()) {
+            return agree(old, next, Key.CLUSTER) && !Collections.disjoint(certificates(old), certificates(next));
+        }
+        if (old.get(Key.CLUSTER_ID).isPresent() && old.get(Key.CLUSTER_ID).equals(next.get(Key.CLUSTER_ID))) {
+            return true;
+        }
+        // A restored cluster has a new id.
+        return agree(old, next, Key.CLUSTER)
+                && !Collections.disjoint(old.addresses(Key.ADDRESSES), next.addresses(Key.ADDRESSES));
+    }
+
+    /** Returns whether the old one has the same identity, perhaps with another key, or none. */
+    static boolean hasIdentity(ContextFile old, ContextFile next) {
+        if (old.holdsIdentity()) {
+            return next.holdsIdentity() && old.get(Key.IDENTITY).equals(next.get(Key.IDENTITY));
+        }
+        return FILES.stream().allMatch(key -> old.get(key).isEmpty())
+                || FILES.stream().allMatch(key -> old.get(key).equals(next.get(key)));
+    }
+
+    private static boolean agree(ContextFile one, ContextFile other, Key key) {
+        return one.get(key).isEmpty()
+                || other.get(key).isEmpty()
+                || one.get(key).equals(other.get(key));
+    }
+
+    private static List<X509Certificate> certificates(ContextFile context) {
+        try {
+            return PemContent.read(PemSource.text("the context", context.text()))
+                    .certificates();
+        } catch (IOException damaged) {
+            return List.of();
+        }
+    }
+}
