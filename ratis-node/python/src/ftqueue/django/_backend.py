@@ -215,7 +215,7 @@ class Backend(BaseTaskBackend):
         others = self.settings.of_other_clusters
         if others and outbox is not False and (outbox is None or outbox in others):
             hint = f"Set OUTBOX in {where} to False, or to the alias of a database that no other cluster's backend has."
-            yield checks.Error("Backends with different CONNECT cannot share the outbox of a database.", hint, id="ftqueue.E003")
+            yield checks.Error("Backends of different clusters cannot share the outbox of a database.", hint, id="ftqueue.E003")
         if outbox is not False and database.vendor == "sqlite" and not database.is_in_memory_db():
             mode = database.settings_dict["OPTIONS"].get("transaction_mode")
             if str(mode).upper() not in ("IMMEDIATE", "EXCLUSIVE"):
