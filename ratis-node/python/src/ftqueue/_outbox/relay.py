@@ -225,7 +225,7 @@ class Relay:
         line = f"the outbox relay of {self._label} cannot move rows, and keeps trying: {failure}"
         if isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
             name = error.detail.identity if isinstance(error.detail, MissingRight) else "NAME"
-            grant = shlex.join([name, "read,push,take,manage", self._transfer.label])
+            grant = shlex.join([name, "read,push,take,declare", self._transfer.label])
             line = f"the outbox relay lacks rights on its queue, so it moves no rows: {error.hint}; run: ftq access grant {grant}"
             level = logging.DEBUG if self._is_denied else logging.ERROR
             self._is_denied = self._must_refresh = True

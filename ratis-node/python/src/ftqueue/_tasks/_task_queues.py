@@ -164,7 +164,7 @@ class TaskQueues:
                 time.sleep(_RETRY_SECONDS)
 
     def _prepare(self, queue: str) -> None:
-        """Changes only what differs, so that a worker needs the right `manage` only then."""
+        """Changes only what differs, so that a worker needs the right `declare` only then."""
         self._create_if_missing(queue)
         if self._keep_done is not None:
             before = self.client.details(queue)

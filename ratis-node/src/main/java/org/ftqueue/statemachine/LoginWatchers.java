@@ -158,7 +158,8 @@ final class LoginWatchers {
     }
 
     private boolean mayChat(Watching watching) {
-        return host.chatRefusal(Position.NONE, Optional.of(watching.caller)) == null;
+        return host.chatRefusal(Position.NONE, Optional.of(watching.caller)) == null
+                && host.mayUse(watching.login, watching.caller);
     }
 
     /** Rights are checked only here: a node that has not applied the login may not have applied the grant either. */

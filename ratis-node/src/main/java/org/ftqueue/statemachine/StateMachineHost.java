@@ -18,6 +18,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.Outcome;
@@ -36,6 +37,7 @@ import org.ftqueue.ordering.SpaceOwner;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.access.RelayQueues;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
@@ -250,7 +252,9 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             case QUEUE -> queues.read(at, query, access.permissions(caller));
             case CHAT -> {
                 Outcome denied = chatRefusal(at, caller);
-                yield denied == null ? chat.read(at, query) : new StateMachine.Reading.Now(denied);
+                yield denied == null
+                        ? chat.read(at, query, rightsOnAccounts(caller))
+                        : new StateMachine.Reading.Now(denied);
             }
             case ACCESS -> {
                 Envelope request = Envelope.read(machine, query);
@@ -275,10 +279,10 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         }
         byte[] command = request.command();
         return switch (request.machine()) {
-            case QUEUE -> queues.apply(at, stampNanos, command, access.permissions(request.caller()));
+            case QUEUE -> applyToQueues(at, command, access.permissions(request.caller()));
             case CHAT -> {
                 Outcome denied = chatRefusal(at, request.caller());
-                yield denied == null ? chat.apply(at, stampNanos, command) : denied;
+                yield denied == null ? chat.apply(at, stampNanos, command, rightsOnAccounts(request.caller())) : denied;
             }
             case ACCESS ->
                 AccessCodec.isAboutSessions(request)
@@ -287,6 +291,18 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                                 ? access.unknownRequest(at, request.caller(), request)
                                 : access.apply(at, elapsedNanos(), request.caller(), command);
         };
+    }
+
+    private Outcome applyToQueues(Position at, byte[] command, Permissions caller) {
+        Label label = LevelRule.CREATOR_GETS_RELAY_QUEUE.appliesAt(level) ? queues.createdBy(command) : null;
+        return label != null && RelayQueues.needsGrant(caller, label)
+                ? access.createRelayQueue(at, caller, label, () -> queues.apply(at, stampNanos, command))
+                : queues.apply(at, stampNanos, command, caller);
+    }
+
+    /** Below level 9, every client that may chat may use each account. */
+    private Permissions rightsOnAccounts(Optional<Identity> caller) {
+        return LevelRule.CHAT_ACCOUNTS_HAVE_OWNERS.appliesAt(level) ? access.permissions(caller) : Permissions.ALL;
     }
 
     private boolean isUnknownAtThisLevel(Envelope request) {
@@ -423,6 +439,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     /** Null if the caller may chat. */
     Outcome chatRefusal(Position at, Optional<Identity> caller) {
         return access.chat().refusal(at, access.permissions(caller));
+    }
+
+    /** Returns false if the account of this login belongs to another identity. */
+    boolean mayUse(LoginId login, Identity caller) {
+        return chat.admits(login.accountId(), rightsOnAccounts(Optional.of(caller)));
     }
 
     AccessStateMachine access() {

@@ -279,7 +279,7 @@ class DefinitionsIT {
         refused(yaml + "grants: {}", "schedule 'needy' needs the right 'push' of client 'app'");
         done("schedule remove needy --yes");
         refused(yaml + "grants: {}", "batch 'needy' needs the right 'push'");
-        refused(yaml + "grants: {app: {need*: push}}", "batch 'needy' needs the right 'manage'");
+        refused(yaml + "grants: {app: {need*: push}}", "batch 'needy' needs the right 'declare'");
         app.done("batch", "close", "needy");
         assertThat(prune(yaml + "grants: {}")).contains("- grant app");
     }

@@ -1,6 +1,7 @@
 package org.ftqueue.api;
 
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The settings of one queue.
@@ -47,6 +48,16 @@ public record QueueSettings(
         if (millis < 0 || millis > PushOptions.MAX_MILLIS) {
             throw new IllegalArgumentException("done items are kept for at most 366 days, or 0 for not at all");
         }
+    }
+
+    /** Returns how these settings remove jobs that the earlier ones keep; empty if they do not. Such a change needs the right manage. */
+    public Optional<String> removalAfter(QueueSettings before) {
+        if (dropExpired && !before.dropExpired) {
+            return Optional.of("this change drops expired jobs");
+        }
+        return keepDoneMillis < before.keepDoneMillis
+                ? Optional.of("this change removes done jobs sooner")
+                : Optional.empty();
     }
 
     /** Returns these settings, paused or not. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves each committed row of the {@link Outbox} to the cluster once. Any number of relays may serve one database: one of them is active
- * and polls, and the others look every few seconds. The client needs the rights read, push, take and manage on
+ * and polls, and the others look every few seconds. The client needs the rights read, push, take and declare on
  * {@link Outbox#checkpointQueue}. Thread-safe.
  */
 public final class OutboxRelay implements AutoCloseable {
@@ -409,7 +409,7 @@ public final class OutboxRelay implements AutoCloseable {
                 + refusal.rejection().withoutStep().hint() + "; run: ftq access grant "
                 + ShellWord.operands(
                         identity,
-                        "read,push,take,manage",
+                        "read,push,take,declare",
                         table.lastCheckpointQueue().orElseThrow());
     }
 

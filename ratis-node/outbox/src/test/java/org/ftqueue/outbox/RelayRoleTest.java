@@ -196,7 +196,7 @@ public class RelayRoleTest {
         assertThat(log).singleElement().satisfies(event -> {
             assertThat(event.getLevel()).isEqualTo(Level.SEVERE);
             assertThat(event.getMessage())
-                    .endsWith("run: ftq access grant shop read,push,take,manage " + Outbox.checkpointQueue(database));
+                    .endsWith("run: ftq access grant shop read,push,take,declare " + Outbox.checkpointQueue(database));
         });
         missing.clear();
         pass(5_000);

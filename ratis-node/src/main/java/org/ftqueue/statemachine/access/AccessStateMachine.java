@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
@@ -15,9 +16,11 @@ import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.KeyInfo;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail.LockedOut;
@@ -302,16 +305,47 @@ public final class AccessStateMachine {
     }
 
     private Outcome grant(Position at, AccessGrant grant) {
-        TreeMap<String, Rights> ofName = rights.computeIfAbsent(grant.name(), name -> new TreeMap<>());
-        if (!ofName.containsKey(grant.pattern()) && rules.grants().size() >= AccessRules.MAX_GRANTS) {
-            rights.values().removeIf(TreeMap::isEmpty);
-            return Outcome.rejected(
-                    at,
-                    Reason.LIMIT_EXCEEDED,
-                    "there are " + AccessRules.MAX_GRANTS + " grants, which is the limit; patterns can cover more");
+        if (exceedsLimit(grant)) {
+            return tooManyGrants(at);
         }
-        ofName.merge(grant.pattern(), grant.rights(), Rights::plus);
+        rights.computeIfAbsent(grant.name(), name -> new TreeMap<>())
+                .merge(grant.pattern(), grant.rights(), Rights::plus);
         return changed(at);
+    }
+
+    private boolean exceedsLimit(AccessGrant grant) {
+        TreeMap<String, Rights> ofName = rights.get(grant.name());
+        return (ofName == null || !ofName.containsKey(grant.pattern()))
+                && rules.grants().size() >= AccessRules.MAX_GRANTS;
+    }
+
+    private static Outcome tooManyGrants(Position at) {
+        return Outcome.rejected(
+                at,
+                Reason.LIMIT_EXCEEDED,
+                "there are " + AccessRules.MAX_GRANTS + " grants, which is the limit; patterns can cover more");
+    }
+
+    /**
+     * Creates the queue of a relay, and grants its creator the rights on it; or does neither. See {@link RelayQueues#needsGrant}.
+     *
+     * @param create creates the queue, which does not exist yet, without a check of rights
+     */
+    public Outcome createRelayQueue(Position at, Permissions caller, Label label, Supplier<Outcome> create) {
+        AccessGrant grant = new AccessGrant(caller.name(), RelayQueues.RIGHTS, label.toString());
+        String limit = RelayQueues.limitOf(rules.grants(), caller.name(), label);
+        if (!caller.has(Right.DECLARE, label) && RelayQueues.belongsToAnother(rules.grants(), caller.name(), label)) {
+            return caller.denied(at, "the right 'declare' on queue " + QueueRef.of(label));
+        } else if (limit != null) {
+            return Outcome.rejected(at, Reason.LIMIT_EXCEEDED, limit);
+        } else if (exceedsLimit(grant)) {
+            return tooManyGrants(at);
+        }
+        Outcome created = create.get();
+        if (created instanceof Outcome.Applied) {
+            grant(at, grant);
+        }
+        return created;
     }
 
     private Outcome revoke(Position at, AccessCommand.Revoke revoke) {

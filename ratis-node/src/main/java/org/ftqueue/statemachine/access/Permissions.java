@@ -94,6 +94,11 @@ public final class Permissions {
         return everywhere.allow(right) || on(queue).allow(right);
     }
 
+    /** Returns whether it may declare queues under some pattern. */
+    boolean declaresAnyQueue() {
+        return parts.stream().anyMatch(part -> part.rights().allow(Right.DECLARE));
+    }
+
     /** All rights on one queue. The rights on the cluster are none of them. */
     public Rights on(Label queue) {
         Rights all = everywhere;

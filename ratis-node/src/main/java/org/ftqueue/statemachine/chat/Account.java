@@ -1,11 +1,14 @@
 package org.ftqueue.statemachine.chat;
 
 import java.util.Optional;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserName;
+import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.TextSize;
 
 /** One account, with what waits for it. */
 final class Account extends CopyOnWriteTable.Row<Account> {
@@ -13,6 +16,7 @@ final class Account extends CopyOnWriteTable.Row<Account> {
     private static final long EMPTY_BYTES = 380;
 
     private static final long PASSWORD_BYTES = 160;
+    private static final long OWNER_BYTES = 40;
     private static final long LOGIN_BYTES = 104;
 
     /** Its place in {@link Leases}. */
@@ -21,6 +25,7 @@ final class Account extends CopyOnWriteTable.Row<Account> {
     private final long id;
     private final UserName name;
     private final Optional<StoredPassword> password;
+    private final Optional<Identity> owner;
     private final Inbox inbox;
     private PasswordLock lock;
     private Optional<Login> login;
@@ -32,20 +37,22 @@ final class Account extends CopyOnWriteTable.Row<Account> {
         FENCED
     }
 
-    Account(long id, UserName name, Optional<StoredPassword> password) {
-        this(id, name, password, new Inbox(), PasswordLock.OPEN, Optional.empty());
+    Account(long id, UserName name, Optional<StoredPassword> password, Optional<Identity> owner) {
+        this(id, name, password, owner, new Inbox(), PasswordLock.OPEN, Optional.empty());
     }
 
     Account(
             long id,
             UserName name,
             Optional<StoredPassword> password,
+            Optional<Identity> owner,
             Inbox inbox,
             PasswordLock lock,
             Optional<Login> login) {
         this.id = id;
         this.name = name;
         this.password = password;
+        this.owner = owner;
         this.inbox = inbox;
         this.lock = lock;
         this.login = login;
@@ -53,7 +60,7 @@ final class Account extends CopyOnWriteTable.Row<Account> {
 
     @Override
     protected Account copy() {
-        return new Account(id, name, password, inbox.copy(), lock, login);
+        return new Account(id, name, password, owner, inbox.copy(), lock, login);
     }
 
     long id() {
@@ -66,6 +73,15 @@ final class Account extends CopyOnWriteTable.Row<Account> {
 
     Optional<StoredPassword> password() {
         return password;
+    }
+
+    /** Who has made it, if it has no password and access control was on. */
+    Optional<Identity> owner() {
+        return owner;
+    }
+
+    boolean admits(Permissions caller) {
+        return owner.isEmpty() || caller.isAdmin() || owner.get().equals(caller.identity());
     }
 
     Inbox inbox() {
@@ -98,6 +114,7 @@ final class Account extends CopyOnWriteTable.Row<Account> {
                 + HeapSize.bytes(keyBytes)
                 + HeapSize.bytes(textBytes)
                 + (password.isPresent() ? PASSWORD_BYTES : 0)
+                + (owner.isEmpty() ? 0 : OWNER_BYTES + TextSize.of(owner.get().name()))
                 + (login.isEmpty() ? 0 : LOGIN_BYTES + (login.get().open() ? LEASE_BYTES : 0))
                 + inbox.heldBytes();
     }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ftqueue.api.ChatCommand;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.PasswordRecipe;
 import org.ftqueue.api.StoredPassword;
@@ -25,6 +26,12 @@ record ChatSnapshot(long nowSecond, long lastId, Collection<Account> accounts) i
     private static final int ENDED = 1;
     private static final int OPEN = 2;
 
+    /** What protects an account. Only from level 9 on can it be an owner. */
+    private static final int UNPROTECTED = 0;
+
+    private static final int PASSWORD = 1;
+    private static final int OWNER = 2;
+
     /** What stands before the accounts. */
     record Header(long nowSecond, long lastId) {}
 
@@ -37,7 +44,7 @@ record ChatSnapshot(long nowSecond, long lastId, Collection<Account> accounts) i
             out.writeLong(account.id());
             SnapshotFormat.writeBytes(out, account.name().text().getBytes(StandardCharsets.UTF_8));
             SnapshotFormat.writeBytes(out, account.name().key().bytes());
-            writePassword(out, account.password());
+            writeProtection(out, account);
             out.writeByte(account.lock().failures());
             out.writeLong(account.lock().lastSecond());
             writeLogin(out, account.login());
@@ -50,9 +57,13 @@ record ChatSnapshot(long nowSecond, long lastId, Collection<Account> accounts) i
         }
     }
 
-    private static void writePassword(DataOutputStream out, Optional<StoredPassword> password) throws IOException {
-        out.writeBoolean(password.isPresent());
-        if (password.isPresent()) {
+    private static void writeProtection(DataOutputStream out, Account account) throws IOException {
+        Optional<StoredPassword> password = account.password();
+        Optional<Identity> owner = account.owner();
+        out.writeByte(owner.isPresent() ? OWNER : password.isPresent() ? PASSWORD : UNPROTECTED);
+        if (owner.isPresent()) {
+            SnapshotFormat.writeIdentity(out, owner);
+        } else if (password.isPresent()) {
             out.writeInt(password.get().recipe().iterations());
             SnapshotFormat.writeBytes(out, password.get().recipe().salt());
             out.write(password.get().hash());
@@ -87,7 +98,12 @@ record ChatSnapshot(long nowSecond, long lastId, Collection<Account> accounts) i
         long id = in.readLong();
         String text = new String(SnapshotFormat.readBytes(in, "name", UserName.MAX_BYTES), StandardCharsets.UTF_8);
         UserName name = new UserName(text, UserKey.of(SnapshotFormat.readBytes(in, "key", UserKey.MAX_BYTES)));
-        Optional<StoredPassword> password = readPassword(in);
+        int protection = in.readUnsignedByte();
+        if (protection > OWNER) {
+            throw new IOException("snapshot is damaged: protection " + protection + " of an account");
+        }
+        Optional<StoredPassword> password = protection == PASSWORD ? Optional.of(readPassword(in)) : Optional.empty();
+        Optional<Identity> owner = protection == OWNER ? SnapshotFormat.readIdentity(in) : Optional.empty();
         PasswordLock lock = new PasswordLock(in.readUnsignedByte(), in.readLong());
         Optional<Login> login = readLogin(in, id);
         long nextId = in.readLong();
@@ -96,16 +112,13 @@ record ChatSnapshot(long nowSecond, long lastId, Collection<Account> accounts) i
         for (int i = 0; i < size; i++) {
             inbox.add(SnapshotFormat.readBytes(in, "message", MAX_MESSAGE_BYTES));
         }
-        return new Account(id, name, password, inbox, lock, login);
+        return new Account(id, name, password, owner, inbox, lock, login);
     }
 
-    private static Optional<StoredPassword> readPassword(DataInputStream in) throws IOException {
-        if (!in.readBoolean()) {
-            return Optional.empty();
-        }
+    private static StoredPassword readPassword(DataInputStream in) throws IOException {
         PasswordRecipe recipe =
                 new PasswordRecipe(in.readInt(), SnapshotFormat.readBytes(in, "salt", PasswordRecipe.MAX_SALT_BYTES));
-        return Optional.of(new StoredPassword(recipe, in.readNBytes(StoredPassword.HASH_BYTES)));
+        return new StoredPassword(recipe, in.readNBytes(StoredPassword.HASH_BYTES));
     }
 
     private static Optional<Login> readLogin(DataInputStream in, long accountId) throws IOException {

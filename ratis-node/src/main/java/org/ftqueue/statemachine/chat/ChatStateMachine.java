@@ -18,6 +18,7 @@ import org.ftqueue.api.ChatCommand.LogOut;
 import org.ftqueue.api.ChatCommand.Query;
 import org.ftqueue.api.ChatCommand.Renew;
 import org.ftqueue.api.ChatCommand.Send;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -25,6 +26,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.Sent;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserKey;
+import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.wire.ChatCodec;
@@ -94,6 +96,11 @@ public final class ChatStateMachine implements StateMachine {
 
     @Override
     public Outcome apply(Position at, long stampNanos, byte[] command) {
+        return apply(at, stampNanos, command, Permissions.ALL);
+    }
+
+    /** Executes a command of a caller who may chat. An account with an owner serves only that owner and admins. */
+    public Outcome apply(Position at, long stampNanos, byte[] command, Permissions caller) {
         nowSecond = second(stampNanos);
         ChatCommand decoded;
         try {
@@ -102,30 +109,33 @@ public final class ChatStateMachine implements StateMachine {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
         }
         if (decoded instanceof Send send) {
-            return asUser(send.login(), at, sender -> send(at, sender, send));
+            return asUser(send.login(), at, caller, sender -> send(at, sender, send));
         } else if (decoded instanceof Acknowledge acknowledge) {
-            return asUser(acknowledge.login(), at, account -> {
+            return asUser(acknowledge.login(), at, caller, account -> {
                 account.inbox().acknowledge(acknowledge.through());
                 return number(at, account.inbox().size());
             });
         } else if (decoded instanceof Renew renew) {
             return asUser(
-                    renew.login(), at, account -> number(at, account.inbox().size()));
+                    renew.login(),
+                    at,
+                    caller,
+                    account -> number(at, account.inbox().size()));
         } else if (decoded instanceof LogIn logIn) {
-            return logIn(at, logIn);
+            return logIn(at, caller, logIn);
         } else if (decoded instanceof LogOut logOut) {
-            return asUser(logOut.login(), at, account -> {
+            return asUser(logOut.login(), at, caller, account -> {
                 endLogin(account, Reason.NOT_LOGGED_IN);
                 return new Outcome.Applied(at, NOTHING);
             });
         } else if (decoded instanceof CreateAccount create) {
-            return create(at, create);
+            return create(at, caller, create);
         }
         DeleteAccount delete = (DeleteAccount) decoded;
-        return asUser(delete.login(), at, account -> delete(at, account, delete.forced()));
+        return asUser(delete.login(), at, caller, account -> delete(at, account, delete.forced()));
     }
 
-    private Outcome create(Position at, CreateAccount create) {
+    private Outcome create(Position at, Permissions caller, CreateAccount create) {
         UserKey key = create.name().key();
         if (ids.containsKey(key)) {
             return Outcome.rejected(
@@ -137,16 +147,20 @@ public final class ChatStateMachine implements StateMachine {
             return Outcome.rejected(
                     at, Reason.LIMIT_EXCEEDED, "there are " + MAX_ACCOUNTS + " accounts, which is the limit");
         }
-        Account account = new Account(++lastId, create.name(), create.password());
+        Optional<Identity> owner = Optional.of(caller.identity())
+                .filter(who -> create.password().isEmpty() && !who.equals(Identity.UNKNOWN));
+        Account account = new Account(++lastId, create.name(), create.password(), owner);
         accounts.put(account.id(), account);
         ids = ids.plus(key, account.id());
         return number(at, account.id());
     }
 
-    private Outcome logIn(Position at, LogIn logIn) {
+    private Outcome logIn(Position at, Permissions caller, LogIn logIn) {
         Account account = accounts.write(logIn.accountId());
         if (account == null) {
             return gone(at, logIn.accountId());
+        } else if (!account.admits(caller)) {
+            return ofAnother(at, account);
         }
         Optional<Outcome> refusal = checkPassword(at, account, logIn.hash());
         if (refusal.isPresent()) {
@@ -220,9 +234,9 @@ public final class ChatStateMachine implements StateMachine {
     }
 
     /** Does what somebody who says that he is logged in asks for, if he is. He is then known to be there. */
-    private Outcome asUser(LoginId login, Position at, Function<Account, Outcome> action) {
+    private Outcome asUser(LoginId login, Position at, Permissions caller, Function<Account, Outcome> action) {
         Account account = accounts.write(login.accountId());
-        Optional<Outcome> refusal = refusal(at, login, account);
+        Optional<Outcome> refusal = refusal(at, caller, login, account);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -235,9 +249,11 @@ public final class ChatStateMachine implements StateMachine {
         return action.apply(account);
     }
 
-    private Optional<Outcome> refusal(Position at, LoginId login, Account account) {
+    private Optional<Outcome> refusal(Position at, Permissions caller, LoginId login, Account account) {
         if (account == null) {
             return Optional.of(gone(at, login.accountId()));
+        } else if (!account.admits(caller)) {
+            return Optional.of(ofAnother(at, account));
         }
         return switch (account.standing(login, nowSecond)) {
             case LOGGED_IN -> Optional.empty();
@@ -266,6 +282,11 @@ public final class ChatStateMachine implements StateMachine {
 
     @Override
     public Reading read(Position at, byte[] query) {
+        return read(at, query, Permissions.ALL);
+    }
+
+    /** Answers a query of a caller who may chat. */
+    public Reading read(Position at, byte[] query, Permissions caller) {
         Query decoded;
         try {
             decoded = ChatCodec.decodeQuery(query);
@@ -276,14 +297,14 @@ public final class ChatStateMachine implements StateMachine {
             AccountListing listing = new AccountListing(ids, accounts.freeze(), nowSecond);
             return new Reading.Later(() -> listing.answer(at, list));
         } else if (decoded instanceof Query.Inbox inbox) {
-            return new Reading.Now(inbox(at, inbox));
+            return new Reading.Now(inbox(at, caller, inbox));
         }
         return new Reading.Now(account(at, ((Query.Account) decoded).key()));
     }
 
-    private Outcome inbox(Position at, Query.Inbox query) {
+    private Outcome inbox(Position at, Permissions caller, Query.Inbox query) {
         Account account = accounts.read(query.login().accountId());
-        return refusal(at, query.login(), account)
+        return refusal(at, caller, query.login(), account)
                 .orElseGet(() -> new Outcome.Applied(
                         at,
                         ChatCodec.inboxPage(account.inbox().page(query, nowSecond, id -> accounts.read(id) != null))));
@@ -306,7 +327,14 @@ public final class ChatStateMachine implements StateMachine {
     /** How a login stands: empty if it holds, otherwise why not. */
     public Optional<Reason> whyEnded(LoginId login) {
         Account account = accounts.read(login.accountId());
-        return refusal(Position.NONE, login, account).map(refusal -> ((Outcome.Rejected) refusal).reason());
+        return refusal(Position.NONE, Permissions.ALL, login, account)
+                .map(refusal -> ((Outcome.Rejected) refusal).reason());
+    }
+
+    /** Returns false if the account belongs to another identity than this caller, who is no admin. */
+    public boolean admits(long accountId, Permissions caller) {
+        Account account = accounts.read(accountId);
+        return account == null || account.admits(caller);
     }
 
     /** Whether messages wait for an account. */
@@ -334,6 +362,15 @@ public final class ChatStateMachine implements StateMachine {
                 at,
                 Reason.NO_SUCH_ACCOUNT,
                 accountId <= lastId ? "account " + accountId + " was deleted" : "there is no account " + accountId);
+    }
+
+    /** The owner is not named, since only admins see the names of other clients. */
+    private static Outcome ofAnother(Position at, Account account) {
+        return Outcome.rejected(
+                at,
+                Reason.ACCESS_DENIED,
+                "'" + account.name() + "' has no password, and belongs to the client that made it;"
+                        + " use a certificate or key of that client, or of an admin");
     }
 
     private static Optional<Outcome> wrongPassword(Position at, Account account, String what) {

@@ -133,7 +133,11 @@ public enum LevelRule {
     SQS_QUEUES_SKIP_DEAD(Level.NINTH),
 
     /** The rights {@code declare}, {@code backup} and {@code monitor} exist, and a refusal names {@code declare} where it is enough. */
-    NARROW_RIGHTS(Level.NINTH),
+    NARROW_RIGHTS(Level.NINTH, "creating queues, schedules and batches"),
+    /** A client that may declare any queue may create the queue of a relay, and gets a grant on it. */
+    CREATOR_GETS_RELAY_QUEUE(Level.NINTH, "the queue of an outbox relay"),
+    /** A chat account without a password belongs to the identity that makes it. Snapshots store that owner. */
+    CHAT_ACCOUNTS_HAVE_OWNERS(Level.NINTH, "a new chat account without a password"),
 
     /** A dead letter keeps its place in its ordered group, and returns to it. Snapshots store these places. */
     DEAD_LETTER_HOLDS_GROUP(Level.NINTH, "an item with a group that becomes a dead letter"),

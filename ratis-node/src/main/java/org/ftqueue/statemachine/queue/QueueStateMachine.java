@@ -105,6 +105,7 @@ import org.ftqueue.statemachine.queue.view.QueueRanking;
 import org.ftqueue.statemachine.queue.view.StaleTops;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
@@ -327,6 +328,19 @@ public final class QueueStateMachine implements StateMachine {
             scheduled.noteChange();
         }
         return outcome;
+    }
+
+    /** Returns the label of the queue that a plain create would add; null for any other command, and if the queue exists. */
+    public @Nullable Label createdBy(byte[] command) {
+        try {
+            return ManagementOps.CREATE.begins(command)
+                            && QueueOps.decodeCommand(command, queues.level()) instanceof QueueCommand.Create create
+                            && idOf(QueueRef.of(create.label())).isEmpty()
+                    ? create.label()
+                    : null;
+        } catch (WireException malformed) {
+            return null;
+        }
     }
 
     /** Null if the caller may do that; bytes that are no command are refused elsewhere. */

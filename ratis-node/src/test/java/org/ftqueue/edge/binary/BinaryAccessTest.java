@@ -27,6 +27,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
+import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SqsCommands;
@@ -232,9 +233,10 @@ class BinaryAccessTest {
                     .map(part -> new EveryRequest(Machine.QUEUE, false, QueueOps.encode(part)))
                     .allMatch(part -> allows(part, held));
         } else if (operation.equals("configure")
-                && QueueOps.decodeCommand(request.bytes()) instanceof QueueCommand.Configure change
-                && change.singleOptions().deadLetters().isPresent()) {
-            return table.needs("set-options").allows(held);
+                && QueueOps.decodeCommand(request.bytes()) instanceof QueueCommand.Configure change) {
+            boolean redirects = change.singleOptions().deadLetters().isPresent();
+            return table.needs(redirects ? "set-options" : operation).allows(held)
+                    && (!change.dropExpired().orElse(false) || held.allow(Right.MANAGE));
         } else if (operation.equals("push") && QueueOps.decodeCommand(request.bytes()) instanceof RememberedPush) {
             return table.needs("push").allows(held) && table.needs("take").allows(held);
         }

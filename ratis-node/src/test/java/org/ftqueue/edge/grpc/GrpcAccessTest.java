@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Right;
@@ -229,6 +230,29 @@ class GrpcAccessTest {
                 .allSatisfy(answer -> assertThat(answer.toString().contains("ACCESS_DENIED"))
                         .as("%s", answer)
                         .isEqualTo(!granted));
+    }
+
+    @Test
+    void aChatAccountWithoutAPasswordServesOnlyItsCreator() {
+        node.change(new AccessCommand.SetChatMode(ChatRules.Mode.OPEN));
+        Channel other = withKey(Rights.NONE);
+
+        var unused = ChatGrpc.newBlockingStub(channel).createAccount(ChatMessages.create(firstCommand(channel), "ann"));
+
+        assertThat(ChatGrpc.newBlockingStub(other).logIn(ChatMessages.logIn(firstCommand(other), "ann")))
+                .asString()
+                .contains("ACCESS_DENIED", "belongs to the client");
+        assertThat(ChatGrpc.newBlockingStub(channel).logIn(ChatMessages.logIn(firstCommand(channel), "ann")))
+                .asString()
+                .contains("applied");
+    }
+
+    private static Command firstCommand(Channel caller) {
+        String session = QueuesGrpc.newBlockingStub(caller)
+                .openSession(OpenSessionRequest.getDefaultInstance())
+                .getApplied()
+                .getSession();
+        return Command.newBuilder().setSession(session).setNumber(1).build();
     }
 
     @Test

@@ -100,11 +100,19 @@ class LineAccessTest {
     @Test
     void aLoginGoesOnWithTheRightsOfAKeyThatIsShownLater() {
         Client client = new Client(Caller.client("ann"));
-        client.type("1|ann", "2|ann", KEY);
+        client.type("1|ann", "2|ann", "key|" + GuardedNode.key(Rights.ALL).text());
 
         node.change(new AccessCommand.RevokeChat("ann"));
 
         assertThat(client.type("5|ann|hello").lines()).containsExactlyInAnyOrder("ok|1|online", "message|1|ann|hello");
+    }
+
+    @Test
+    void anAccountWithoutAPasswordServesOnlyItsCreator() {
+        new Client(Caller.client("ann")).type("1|ann");
+
+        assertThat(new Client(Caller.ANONYMOUS).type(KEY, "2|ann"))
+                .contains("error|ACCESS_DENIED|'ann' has no password");
     }
 
     @Test

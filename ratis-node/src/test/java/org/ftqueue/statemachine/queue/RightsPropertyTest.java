@@ -168,7 +168,7 @@ class RightsPropertyTest {
             change(new AccessCommand.Grant(new AccessGrant(ADMIN, Rights.of(Right.ADMIN), "*")));
             for (String each : NAMES.subList(1, NAMES.size())) {
                 for (String label : LABELS) {
-                    for (Right right : List.of(Right.READ, Right.PUSH, Right.TAKE, Right.MANAGE)) {
+                    for (Right right : List.of(Right.READ, Right.PUSH, Right.TAKE, Right.DECLARE, Right.MANAGE)) {
                         if (random.nextBoolean()) {
                             granted.add(List.of(each, right, label));
                             change(new AccessCommand.Grant(new AccessGrant(each, Rights.of(right), label)));

@@ -60,11 +60,11 @@ public final class Batches {
                         (call, open) -> open(call, open.batch())),
                 new Handler<>(
                         JobOps.CLOSE_BATCH,
-                        (access, close) -> needs(access, Right.MANAGE, close.name()),
+                        (access, close) -> needs(access, Right.DECLARE, close.name()),
                         (call, close) -> close(call, close.name(), false)),
                 new Handler<>(
                         JobOps.CLOSE_BATCH_ALWAYS,
-                        (access, close) -> needs(access, Right.MANAGE, close.name()),
+                        (access, close) -> needs(access, Right.DECLARE, close.name()),
                         (call, close) -> close(call, close.name(), true)),
                 new Handler<>(
                         JobOps.REMOVE_BATCH,
@@ -75,7 +75,7 @@ public final class Batches {
     private static @Nullable String lacking(QueueAccess access, BatchDefinition batch) {
         QueueRef queue = QueueRef.of(batch.queue());
         return QueueAccess.both(
-                QueueAccess.both(access.needs(Right.MANAGE, queue), access.needs(Right.PUSH, queue)),
+                QueueAccess.both(access.needs(Right.DECLARE, queue), access.needs(Right.PUSH, queue)),
                 batch.parent().isEmpty()
                         ? null
                         : needs(access, Right.PUSH, batch.parent().get()));
@@ -86,7 +86,7 @@ public final class Batches {
         Batch batch = access.queues().batches().get(name);
         return batch == null || access.caller().has(right, batch.queue())
                 ? null
-                : "the right '" + right.word() + "' on the follow-up's queue of batch '" + name + "'";
+                : "the right '" + access.word(right) + "' on the follow-up's queue of batch '" + name + "'";
     }
 
     /** Returns the rejection for a name that no batch has. */

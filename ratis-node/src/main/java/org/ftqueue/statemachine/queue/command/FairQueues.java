@@ -30,10 +30,10 @@ public final class FairQueues {
 
     List<Handler<?>> handlers() {
         return List.of(
-                new Handler<>(GroupOps.SET_GROUP, (access, set) -> access.needs(Right.MANAGE, set.queue()), this::set),
+                new Handler<>(GroupOps.SET_GROUP, (access, set) -> access.needs(Right.DECLARE, set.queue()), this::set),
                 new Handler<>(
                         GroupOps.UNSET_GROUP,
-                        (access, unset) -> access.needs(Right.MANAGE, unset.queue()),
+                        (access, unset) -> access.needs(Right.DECLARE, unset.queue()),
                         this::unset));
     }
 

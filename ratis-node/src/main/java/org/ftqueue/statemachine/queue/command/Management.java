@@ -74,7 +74,7 @@ public final class Management {
     /** Creating a queue that exists only tells its id. */
     private @Nullable String lacking(QueueAccess access, Create create) {
         QueueRef queue = QueueRef.of(create.label());
-        return queues.read(queue) == null ? access.needs(Right.MANAGE, queue) : access.needsAny(queue);
+        return queues.read(queue) == null ? access.needs(Right.DECLARE, queue) : access.needsAny(queue);
     }
 
     private Result create(Label label) {
@@ -137,7 +137,7 @@ public final class Management {
     private @Nullable String lacking(QueueAccess access, SetOptions set) {
         Optional<Label> named = set.options().deadLetters();
         String lacking = QueueAccess.both(
-                access.needs(Right.MANAGE, set.queue()),
+                access.needs(Right.DECLARE, set.queue()),
                 named.isPresent() ? access.needs(Right.PUSH, QueueRef.of(named.get())) : null);
         return lacking == null && queues.follows(LevelRule.REDIRECT_NEEDS_TAKE) && redirects(set)
                 ? access.needs(Right.TAKE, set.queue())
@@ -165,10 +165,27 @@ public final class Management {
     }
 
     private @Nullable String lacking(QueueAccess access, Configure change) {
-        return change.options().isPresent()
-                        || change.singleOptions().deadLetters().isPresent()
-                ? lacking(access, new SetOptions(change.queue(), change.optionsAfter(QueueOptions.DEFAULT)))
-                : access.needs(Right.MANAGE, change.queue());
+        boolean mayRedirect = change.options().isPresent()
+                || change.singleOptions().deadLetters().isPresent();
+        return QueueAccess.both(
+                access.needsToChange(change.queue(), removal(change)),
+                mayRedirect
+                        ? lacking(access, new SetOptions(change.queue(), change.optionsAfter(QueueOptions.DEFAULT)))
+                        : null);
+    }
+
+    /** Returns how a change removes jobs; null if it removes none. */
+    private @Nullable String removal(Configure change) {
+        QueueView queue = queues.read(change.queue());
+        QueueSettings before = queue == null ? QueueSettings.DEFAULT : queue.settings();
+        QueueView done = queue == null ? null : queues.read(-queue.id());
+        if (done != null
+                && DoneItems.countIn(done) > 0
+                && change.keepDoneMillis().isPresent()) {
+            // A worker can have jobs kept in a queue that keeps none.
+            before = before.withKeepDone(done.settings().keepDoneMillis());
+        }
+        return change.appliedTo(before).removalAfter(before).orElse(null);
     }
 
     private Result configure(Configure change, long stampNanos) {

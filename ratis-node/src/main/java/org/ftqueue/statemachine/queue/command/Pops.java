@@ -45,7 +45,7 @@ public final class Pops {
                         (call, move) -> move(call.stampNanos(), move)),
                 new Handler<>(
                         DeliveryOps.TOP,
-                        (access, top) -> access.needs(Right.READ, top.queue()),
+                        (access, top) -> access.needsReadIfCreated(top.queue()),
                         (call, top) -> top(top)));
     }
 

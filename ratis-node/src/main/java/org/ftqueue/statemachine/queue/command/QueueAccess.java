@@ -6,6 +6,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.access.RelayQueues;
 import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -40,6 +41,30 @@ public record QueueAccess(QueueTable queues, Permissions caller, UnknownId unkno
     /** Returns the right that a refusal names in place of this one: below level 9, only {@code manage} allows declaring. */
     String word(Right right) {
         return (right == Right.DECLARE && !queues.follows(LevelRule.NARROW_RIGHTS) ? Right.MANAGE : right).word();
+    }
+
+    /** Checks the right {@code read}. A relay may also learn that its queue does not exist yet. */
+    public @Nullable String needsReadIfCreated(QueueRef ref) {
+        String lacking = needs(Right.READ, ref);
+        return lacking != null
+                        && queues.follows(LevelRule.CREATOR_GETS_RELAY_QUEUE)
+                        && ref instanceof QueueRef.ByLabel named
+                        && RelayQueues.mayCreate(caller, named.label())
+                        && queues.read(ref) == null
+                ? null
+                : lacking;
+    }
+
+    /**
+     * Checks the right to change a setting: {@code declare}, or {@code manage} if the change removes jobs, now or later.
+     *
+     * @param removal how the change removes jobs; null if it removes none
+     */
+    public @Nullable String needsToChange(QueueRef ref, @Nullable String removal) {
+        String lacking = needs(removal == null ? Right.DECLARE : Right.MANAGE, ref);
+        return lacking != null && removal != null && needs(Right.DECLARE, ref) == null
+                ? lacking + ", since " + removal
+                : lacking;
     }
 
     /** Checks for any right on one queue. */

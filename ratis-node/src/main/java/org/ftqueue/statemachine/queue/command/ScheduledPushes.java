@@ -80,35 +80,37 @@ public final class ScheduledPushes {
                 new Handler<>(ScheduleOps.ADD_SCHEDULE, this::lacking, this::add),
                 new Handler<>(
                         ScheduleOps.REMOVE_SCHEDULE,
-                        (access, remove) -> lackingToManage(access, remove.name()),
+                        (access, remove) -> lacking(access, rightToRemove(remove.name()), remove.name()),
                         (call, remove) -> remove(remove)),
                 new Handler<>(
                         ScheduleOps.PAUSE_SCHEDULE,
-                        (access, pause) -> lackingToManage(access, pause.name()),
+                        (access, pause) -> lacking(access, Right.MANAGE, pause.name()),
                         (call, pause) -> setPaused(pause.name(), true)),
                 new Handler<>(
                         ScheduleOps.RESUME_SCHEDULE,
-                        (access, resume) -> lackingToManage(access, resume.name()),
+                        (access, resume) -> lacking(access, Right.MANAGE, resume.name()),
                         (call, resume) -> setPaused(resume.name(), false)));
     }
 
     private @Nullable String lacking(QueueAccess access, AddSchedule add) {
         QueueRef queue = QueueRef.of(add.schedule().queue());
         return QueueAccess.both(
-                QueueAccess.both(access.needs(Right.MANAGE, queue), access.needs(Right.PUSH, queue)),
-                add.replace() ? lackingToManage(access, add.schedule().name()) : null);
+                QueueAccess.both(access.needs(Right.DECLARE, queue), access.needs(Right.PUSH, queue)),
+                add.replace() ? lacking(access, Right.DECLARE, add.schedule().name()) : null);
     }
 
-    private @Nullable String lackingToManage(QueueAccess access, String name) {
+    /** Removing a paused schedule and adding it again would end the pause. */
+    private Right rightToRemove(String name) {
+        StoredSchedule old = byName.get(name);
+        return old != null && old.paused() ? Right.MANAGE : Right.DECLARE;
+    }
+
+    private @Nullable String lacking(QueueAccess access, Right right, String name) {
         StoredSchedule old = byName.get(name);
         // The label is not named: the listing hides it from this caller too.
-        return old == null
-                        || access.needs(
-                                        Right.MANAGE,
-                                        QueueRef.of(old.definition().queue()))
-                                == null
+        return old == null || access.needs(right, QueueRef.of(old.definition().queue())) == null
                 ? null
-                : "the right 'manage' on the queue of schedule '" + name + "'";
+                : "the right '" + access.word(right) + "' on the queue of schedule '" + name + "'";
     }
 
     private boolean lacksTimeOfDay() {

@@ -67,17 +67,38 @@ public final class SqsQueues {
 
     private @Nullable String lacking(QueueAccess access, SqsSetQueue set) {
         QueueRef ref = QueueRef.of(set.queue());
-        boolean exists = queues.read(ref) != null;
+        QueueView queue = queues.read(ref);
+        boolean exists = queue != null;
         if (set.create() && exists) {
             return access.needsAny(ref);
-        } else if (set.redrive().isEmpty()) {
-            return access.needs(Right.MANAGE, ref);
+        }
+        String lacking = access.needsToChange(
+                ref, shortensRetention(queue, set) ? "a MessageRetentionPeriod deletes older jobs" : null);
+        if (lacking != null || set.redrive().isEmpty()) {
+            return lacking;
         }
         QueueCommand options = new QueueCommand.SetOptions(ref, set.redrive().get());
         boolean redirectsNewQueue = !exists && set.redrive().get().deadLetters().isPresent();
         return QueueAccess.both(
                 handlers.of(options).lacking(access, options),
                 redirectsNewQueue ? access.needs(Right.TAKE, ref) : null);
+    }
+
+    /** Returns whether the change gives a queue, which is null if it is new, a retention period or a shorter one. */
+    private boolean shortensRetention(@Nullable QueueView queue, SqsSetQueue set) {
+        Definition before = (queue == null ? SqsQueue.NONE : queue.sqs()).definition();
+        return retentionSeconds(stored(before, set)) < retentionSeconds(before);
+    }
+
+    private static long retentionSeconds(Definition definition) {
+        String period = definition.attributes().get(SqsAttribute.RETENTION_PERIOD.title());
+        return period == null ? Long.MAX_VALUE : Long.parseLong(period);
+    }
+
+    /** Returns the definition that a change stores. */
+    private Definition stored(Definition before, SqsSetQueue set) {
+        Definition wanted = changed(before, set, queues.timeOfDay().millis());
+        return set.create() ? wanted : withoutShownRetention(before, wanted);
     }
 
     private Result set(Handler.Call call, SqsSetQueue set) {
@@ -132,8 +153,7 @@ public final class SqsQueues {
     /** Never rejects the change for a new queue, since one command has no more tags than a queue. */
     private Result change(Queue queue, SqsSetQueue set, long stampNanos) {
         Definition before = queue.sqs().definition();
-        Definition wanted = changed(before, set, queues.timeOfDay().millis());
-        Definition after = set.create() ? wanted : withoutShownRetention(before, wanted);
+        Definition after = stored(before, set);
         if (after.tags().size() > SqsCommands.MAX_TAGS) {
             return new Result.Rejected(
                     Reason.MALFORMED, "a queue has at most " + SqsCommands.MAX_TAGS + " tags; remove some first");

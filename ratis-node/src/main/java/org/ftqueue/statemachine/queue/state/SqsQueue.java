@@ -32,7 +32,7 @@ import org.ftqueue.wire.queue.SqsCodec;
  */
 public record SqsQueue(Definition definition, long purgedBelow, Retention retention, MoveTasks moves, long heldBytes) {
     /** Of a queue that no SQS program has configured. */
-    static final SqsQueue NONE =
+    public static final SqsQueue NONE =
             new SqsQueue(new Definition(new TreeMap<>(), new TreeMap<>(), 0, 0), 0, Retention.NONE, MoveTasks.NONE, 0);
 
     /** This record, the definition and its two maps. */

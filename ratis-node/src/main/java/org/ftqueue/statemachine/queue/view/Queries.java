@@ -73,11 +73,11 @@ public final class Queries {
                         (call, size) -> size(size.queue())),
                 new Handler<>(
                         ManagementOps.DETAILS,
-                        (access, show) -> access.needs(Right.READ, show.queue()),
+                        (access, show) -> access.needsReadIfCreated(show.queue()),
                         (call, show) -> details(call, show.queue(), QueueReplies::details)),
                 new Handler<>(
                         ManagementOps.DESCRIBE,
-                        (access, show) -> access.needs(Right.READ, show.queue()),
+                        (access, show) -> access.needsReadIfCreated(show.queue()),
                         (call, show) -> details(call, show.queue(), QueueReplies::description)),
                 new Handler<>(ManagementOps.DESCRIBE_ALL, (access, list) -> null, this::describeAll),
                 new Handler<>(ItemOps.ITEMS, this::lacking, this::items),

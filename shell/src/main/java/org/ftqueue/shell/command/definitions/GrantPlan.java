@@ -163,7 +163,7 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
             // The creator of an open batch must still close it.
             lost(batch.creator(), Right.PUSH, batch.queue(), after)
                     .or(() -> batch.state() == BatchInfo.State.OPEN
-                            ? lost(batch.creator(), Right.MANAGE, batch.queue(), after)
+                            ? lost(batch.creator(), Right.DECLARE, batch.queue(), after)
                             : Optional.empty())
                     .ifPresent(right -> plan.refusals()
                             .add("batch '" + batch.name() + "' needs " + right

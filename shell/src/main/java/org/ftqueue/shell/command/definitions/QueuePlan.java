@@ -9,6 +9,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Right;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.QueueDefaults;
@@ -94,7 +95,7 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         SettingValues differing = wanted.differingFrom(QueueDefaults.OF_NEW_QUEUE);
         Change change = Change.of(Change.Action.ADD, "queue", label.toString(), Map.of(), QueueKeys.written(differing));
         plan.send(Plan.Phase.QUEUE, change, new QueueCommand.Create(label));
-        configure(change, label, differing, QueueOptions.DEFAULT);
+        configure(change, label, differing, QueueOptions.DEFAULT, QueueSettings.DEFAULT);
     }
 
     private void update(Label label, SettingValues now, SettingValues given, SettingValues whole) {
@@ -131,7 +132,8 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                             QueueKeys.written(after)),
                     label,
                     differing,
-                    queue.options());
+                    queue.options(),
+                    queue.settings());
             new HarmWarnings(file, cluster, plan).changes(label);
             checkEffects(label, new SettingEffects(queue, command), used);
         }
@@ -159,10 +161,12 @@ record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         }
     }
 
-    private void configure(Change change, Label label, SettingValues differing, QueueOptions before) {
+    private void configure(
+            Change change, Label label, SettingValues differing, QueueOptions before, QueueSettings settings) {
         plan.changes().add(change);
-        plan.require(cluster, Right.MANAGE, label);
         QueueCommand.Configure command = command(label, differing);
+        boolean removesJobs = command.appliedTo(settings).removalAfter(settings).isPresent();
+        plan.require(cluster, removesJobs ? Right.MANAGE : Right.DECLARE, label);
         if (differing.has(SettingTable.DEAD_LETTERS)) {
             QueueOptions after = command.optionsAfter(before);
             after.deadLetters().ifPresent(target -> plan.require(cluster, Right.PUSH, target));

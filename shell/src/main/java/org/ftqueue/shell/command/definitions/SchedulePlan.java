@@ -152,7 +152,7 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                         .add("the file replaces " + schedule + " of queue '" + old.queue()
                                 + "', which may belong to another file");
             }
-            plan.require(cluster, Right.MANAGE, old.queue());
+            plan.require(cluster, Right.DECLARE, old.queue());
             declare(now.fromFile() ? Change.Action.CHANGE : Change.Action.ADOPT, ScheduleKeys.written(old), wanted);
         }
     }
@@ -164,7 +164,7 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
     private void send(Change change, ScheduleDefinition wanted) {
         plan.changes().add(change);
         new HarmWarnings(file, cluster, plan).changes(wanted.queue());
-        plan.require(cluster, Right.MANAGE, wanted.queue());
+        plan.require(cluster, Right.DECLARE, wanted.queue());
         plan.require(cluster, Right.PUSH, wanted.queue());
         plan.send(
                 Plan.Phase.ADD_SCHEDULE,
@@ -178,7 +178,7 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                 Change.of(Change.Action.REMOVE, "schedule", schedule.name(), ScheduleKeys.written(schedule), Map.of());
         plan.changes().add(change);
         new HarmWarnings(file, cluster, plan).removes(schedule);
-        plan.require(cluster, Right.MANAGE, schedule.queue());
+        plan.require(cluster, listed.paused() ? Right.MANAGE : Right.DECLARE, schedule.queue());
         plan.send(phase, change, new QueueCommand.RemoveSchedule(schedule.name()));
         if (listed.paused()) {
             plan.warnings()

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
             "",
             "Examples:",
             "  ftq outbox checkpoint-queue --database-file shop.url",
-            "  ftq access grant shop read,push,take,manage \"$(ftq outbox checkpoint-queue)\""
+            "  ftq access grant shop read,push,take,declare \"$(ftq outbox checkpoint-queue)\""
         })
 final class CheckpointQueueCommand extends ShellCommand {
     @Mixin

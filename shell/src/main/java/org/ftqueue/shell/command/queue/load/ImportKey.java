@@ -88,7 +88,7 @@ final class ImportKey {
         } catch (Failure failure) {
             throw failure.isRejected(Reason.ACCESS_DENIED)
                     ? failure.because(failure.getMessage() + "; --key needs push and take on the queue '" + markers
-                            + "', and manage to create it")
+                            + "', and declare to create it")
                     : failure;
         }
     }
