@@ -199,15 +199,16 @@ class SpringExampleIT {
 
     private String keyWithTheRightsOfThePage(Postgres postgres) throws IOException, SQLException {
         Outbox.createTables(postgres.dataSource());
-        String checkpoint = Outbox.checkpointQueue(postgres.dataSource()).toString();
         InProcessFtq admin = new InProcessFtq(UserEnvironment.at(directory)
                 .with("FTQ_CONNECT", NodeAddress.join(SCENARIO.cluster().addresses()))
                 .with("FTQ_CERTIFICATE", certificate().toString()));
         PageBlocks.of("reference/spring.md", "text").stream()
                 .flatMap(String::lines)
-                .filter(line -> line.startsWith("$ ftq access "))
+                .filter(line -> line.startsWith("$ ftq invite "))
                 .forEach(line -> admin.done(line.replace("$ ftq ", "")
-                        .replace("\"$(ftq outbox checkpoint-queue)\"", checkpoint)
+                        .replace(
+                                "shop.context",
+                                directory.resolve("shop.context").toString())
                         .split(" ")));
         return admin.done("access", "key", "shop").strip();
     }

@@ -27,7 +27,7 @@ public record SecuredSqsNode(TestCluster cluster, InProcessFtq admin, Path admin
     }
 
     /** As {@link #start}, and cheaper. The node cannot be killed, and has no log of its own. */
-    static SecuredSqsNode startInThisJvm(Path directory) throws IOException {
+    public static SecuredSqsNode startInThisJvm(Path directory) throws IOException {
         return start(directory, true);
     }
 

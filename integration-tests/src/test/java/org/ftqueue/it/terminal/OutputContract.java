@@ -110,6 +110,7 @@ final class OutputContract {
             Map.entry("init", "InstalledPackageIT"),
             Map.entry("node install", "InstalledPackageIT"),
             Map.entry("node readdress", "IdentityIT"),
+            Map.entry("invite", "InviteIT"),
             Map.entry("access enable", "AccessIT"),
             Map.entry("access revoke-key", "AccessIT"),
             Map.entry("access revoke-certificate", "AccessIT"),

@@ -37,7 +37,6 @@ import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.Sql;
 import org.ftqueue.tls.AccessKey;
 import org.junit.jupiter.api.AfterAll;
@@ -52,23 +51,19 @@ class SharedByTeamsIT {
             List.of("shopping.mail", "receipts-eu", "invoices-eu", "celery-eu", "ftq.outbox.0123456789abcdef");
     /** Leaves out the remedy in a quoted error message. */
     private static final Pattern IN_COMMAND = Pattern.compile(
-            "(?<!run: )ftq access grant (?<client>\\S+) (?<rights>(?:read|push|take|manage)\\S*) '?(?<on>[^'`\n]+)");
+            "(?<!run: )ftq access grant (?<client>\\S+) (?<rights>(?:read|push|take|declare|manage)\\S*) '?(?<on>[^'`\n]+)");
 
     private static final Pattern IN_FILE =
             Pattern.compile("(?m)^ {2}(?<client>\\S+): \\{\"?(?<on>[^\":]+)\"?: \\[(?<rights>[a-z, ]+)]}");
 
     /** What each client of the manual does, by page and name. {@code @} is its queue, which has a ready job and a dead one. */
     private static final Map<String, Use> USES = Map.of(
-            "clients/celery.md tasks", new Use("celery", "push @ x; take @", false),
-            "clients/sqs.md shop", new Use("default", "push @ x; take @", false),
-            "operating/access.md billing", new Use("billing.invoices", "push @ x; take @", false),
-            "operating/definitions.md billing", new Use("shop.mail", "push @ x", false),
-            "operating/teams.md shop-relay", new Use("shop.mail", "push @ x", true),
-            "operating/teams.md shop-worker", new Use("shop.mail", "take @", false),
-            "operating/teams.md shop-oncall", new Use("shop.mail", "failures @; retry @ --all --yes", false),
-            "reference/spring.md shop",
-                    new Use("receipts", "set @ --max-deliveries 9; push @ x; take @; failures @", true),
-            "reference/sqs.md billing", new Use("invoices", "push @ x; take @", false));
+            "clients/celery.md tasks", new Use("celery", "push @ x; take @"),
+            "clients/sqs.md shop", new Use("default", "push @ x; take @"),
+            "operating/access.md billing", new Use("billing.invoices", "push @ x; take @"),
+            "operating/definitions.md billing", new Use("shop.mail", "push @ x"),
+            "operating/teams.md shop-oncall", new Use("shop.mail", "purge @ --yes"),
+            "reference/sqs.md billing", new Use("invoices", "push @ x; take @"));
 
     private static final String PYTHON_CLIENT = """
     import logging, sys, ftqueue
@@ -88,7 +83,7 @@ class SharedByTeamsIT {
     private static InProcessFtq admin;
     private static Path authority;
 
-    private record Use(String queue, String commands, boolean relays) {}
+    private record Use(String queue, String commands) {}
 
     private record Grant(String right, String pattern) {}
 
@@ -146,16 +141,20 @@ class SharedByTeamsIT {
     void eachGrantOfTheManualWorksAndReachesNoOtherTeam() throws Exception {
         Map<String, List<Grant>> documented = grantsOfTheManual();
         assertThat(documented.keySet()).isEqualTo(USES.keySet());
-        Postgres database = withOutbox();
         for (Map.Entry<String, List<Grant>> each : documented.entrySet()) {
-            assertThat(refusal(USES.get(each.getKey()), each.getValue(), database))
+            assertThat(refusal(USES.get(each.getKey()), each.getValue()))
                     .as(each.getKey())
                     .isEmpty();
         }
-        assertThatThrownBy(() ->
-                        refusal(new Use("any", "id @", false), List.of(new Grant("manage", "ftq.outbox.*")), database))
+        assertThatThrownBy(() -> refusal(new Use("any", "id @"), List.of(new Grant("manage", "ftq.outbox.*"))))
                 .hasMessageContaining("a right on ftq.outbox.0123");
+    }
 
+    @Test
+    void theLabelOfACopiedOutboxIsNotPrintedForAGrant() throws Exception {
+        Postgres database = SharedDatabases.postgres();
+        Outbox.createTables(database.dataSource());
+        admin.done("outbox", "checkpoint-queue", "--database", database.url());
         Sql.run(database.dataSource(), "UPDATE ftq_outbox_identity SET place = 'original'");
         Ended ofCopy = admin.run("outbox", "checkpoint-queue", "--database", database.url());
         assertThat(ofCopy.err()).contains("checkpoint of its original");
@@ -165,42 +164,22 @@ class SharedByTeamsIT {
     @Test
     @Tag("full")
     void noGrantOfTheManualWorksWithOneRightLess() throws Exception {
-        Postgres database = withOutbox();
         for (Map.Entry<String, List<Grant>> each : grantsOfTheManual().entrySet()) {
             for (Grant dropped : each.getValue()) {
                 List<Grant> fewer = each.getValue().stream()
                         .filter(other -> !other.equals(dropped))
                         .toList();
-                assertThat(refusal(USES.get(each.getKey()), fewer, database))
+                assertThat(refusal(USES.get(each.getKey()), fewer))
                         .as("%s without %s", each.getKey(), dropped)
                         .contains("needs ", dropped.right());
             }
         }
     }
 
-    private static Postgres withOutbox() throws Exception {
-        Postgres database = SharedDatabases.postgres();
-        Outbox.createTables(database.dataSource());
-        return database;
-    }
-
     /** Lets a new client with these grants do its work. Returns its first error; empty if there is none. */
-    private static String refusal(Use use, List<Grant> grants, Postgres database) throws Exception {
+    private static String refusal(Use use, List<Grant> grants) {
         String name = UUID.randomUUID().toString();
-        String checkpoint = "";
-        if (use.relays()) {
-            Sql.run(database.dataSource(), "TRUNCATE ftq_outbox, ftq_outbox_identity");
-            checkpoint = admin.done("outbox", "checkpoint-queue", "--database", database.url())
-                    .strip();
-        }
-        for (Grant grant : grants) {
-            admin.done(
-                    "access",
-                    "grant",
-                    name,
-                    grant.right(),
-                    grant.pattern().contains("checkpoint") ? checkpoint : grant.pattern());
-        }
+        grants.forEach(grant -> admin.done("access", "grant", name, grant.right(), grant.pattern()));
         QueueRef queue = QueueRef.of(client.create(Label.of(use.queue())).join());
         client.push(queue, List.of(Item.of("a"), Item.of("b"))).join();
         admin.done(
@@ -213,8 +192,7 @@ class SharedByTeamsIT {
                         .lease()
                         .toString());
         UserEnvironment user = withKey(newKey(name));
-        try (FtqClient own = connect(user);
-                OutboxRelay relay = new OutboxRelay(database.dataSource(), own)) {
+        try (FtqClient own = connect(user)) {
             for (String theirs : THEIRS) {
                 // Any right at all lets a client create a queue that exists.
                 assertThatThrownBy(() -> own.create(Label.of(theirs)).join(), "a right on %s", theirs)
@@ -225,11 +203,6 @@ class SharedByTeamsIT {
                 if (ended.code() != 0) {
                     return ended.toString();
                 }
-            }
-            if (use.relays()) {
-                Sql.run(database.dataSource(), "INSERT INTO ftq_outbox (queue, body) VALUES (?, 'x')", use.queue());
-                relay.flush();
-                assertThat(relay.moved()).isOne();
             }
             return "";
         } catch (RejectedException refused) {

@@ -15,8 +15,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.Postgres;
@@ -59,28 +57,21 @@ class TeamsPageIT {
         assertThat(ftq.run("local", "start", "--tls", "--dir", file("").toString())
                         .code())
                 .isZero();
-        ftq = ftq.with(
-                "FTQ_CONNECT",
-                Pattern.compile("\"binary\":\"([^\"]+)")
-                        .matcher(run("ftq cluster members -o json"))
-                        .results()
-                        .map(found -> found.group(1))
-                        .collect(Collectors.joining(",")));
-        run(block(0));
-        ftq = ftq.with("FTQ_CERTIFICATE", file("certs/ann.pem").toString());
-        Files.createDirectory(file("teams"));
         for (String team : TEAMS) {
             addTeam(team);
         }
+        run("ftq cert client shop");
+        start("shop-worker", program(3, "shop").replace("--context shop.context", "--certificate certs/shop.pem"));
+        start("billing-worker", program(3, "billing"));
         Future<?> inserting = producer.scheduleWithFixedDelay(this::insertRows, 0, 100, TimeUnit.MILLISECONDS);
         awaitJobs();
 
-        run(block(3).replace("sleep 10", "until grep -q 'now uses access key' shop-relay.log; do sleep 0.1; done"));
+        run(block(2).replace("sleep 10", "until grep -q 'now uses access key' shop-relay.log; do sleep 0.1; done"));
         awaitJobs();
 
-        Files.copy(file("certs/shop-worker.pem"), file("laptop.pem"));
-        assertThat(run(block(4)))
-                .contains("the newest certificate of client shop-worker")
+        Files.copy(file("certs/shop.pem"), file("laptop.pem"));
+        assertThat(run(block(3)))
+                .contains("the newest certificate of client shop")
                 .doesNotContain("further");
         assertThat(run("! ftq queue size shop.mail --certificate laptop.pem")).contains("was revoked");
         awaitJobs();
@@ -103,7 +94,7 @@ class TeamsPageIT {
     private void addTeam(String team) throws Exception {
         // With one delivery, any failure would leave a dead letter.
         Files.writeString(
-                file("teams/" + team + ".yaml"),
+                file(team + ".yaml"),
                 PageBlocks.of(PAGE, "yaml")
                         .get(0)
                         .replace("shop", team)
@@ -113,17 +104,14 @@ class TeamsPageIT {
         Files.writeString(
                 file(team + ".sh"),
                 "echo \"$(cat)\" >> " + Files.createFile(file(team + ".done")).getFileName());
-        run(block(1).replace("shop", team));
-        start(team + "-relay", program(0, team));
-        start(team + "-worker", program(1, team));
+        run(block(0).replace("shop", team));
+        run(program(0, team) + "\n" + program(1, team));
+        start(team + "-relay", program(2, team));
     }
 
     private void renameTheQueue() throws Exception {
-        run(
-                "ftq queue pause shop.mail; sed -i s/shop.mail/shop.email/ teams/shop.yaml; ftq definitions apply teams/shop.yaml --yes");
-        await().until(() ->
-                run("ftq definitions diff teams/shop.yaml").contains("while jobs wait in queue 'shop.mail'"));
-        start("new-worker", program(1, "shop").replace("shop.mail", "shop.email"));
+        run("ftq queue pause shop.mail; sed -i s/shop.mail/shop.email/ shop.yaml\n" + program(0, "shop"));
+        start("new-worker", program(3, "shop").replace("shop.mail", "shop.email"));
         queueOfShop = "shop.email";
         producer.submit(() -> {}).get();
         run("ftq queue resume shop.mail");
@@ -132,9 +120,8 @@ class TeamsPageIT {
         old.destroy();
         assertThat(old.waitFor()).isZero();
         programs.remove("shop-worker");
-        assertThat(run("ftq definitions apply teams/shop.yaml --prune --yes; ftq queue destroy shop.mail"))
-                .doesNotContain("jobs wait");
-        run("ftq definitions diff teams/billing.yaml --exit-code");
+        run("ftq queue destroy shop.mail --context shop-oncall.context");
+        run("ftq definitions diff billing.yaml --exit-code");
     }
 
     private void insertRows() {
@@ -174,7 +161,7 @@ class TeamsPageIT {
     }
 
     private static String program(int line, String team) throws IOException {
-        return block(2).lines().toList().get(line).replace("send", team).replace("shop", team);
+        return block(1).lines().toList().get(line).replace("send", team).replace("shop", team);
     }
 
     private Path file(String name) {
@@ -195,7 +182,6 @@ class TeamsPageIT {
                 .redirectOutput(file(name + ".log").toFile());
         builder.command().set(0, ftq.program().toString());
         ftq.environment().applyTo(builder.environment());
-        builder.environment().remove("FTQ_CERTIFICATE");
         programs.put(name, builder.start());
     }
 }

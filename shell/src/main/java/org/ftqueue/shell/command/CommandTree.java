@@ -15,6 +15,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.shell.command.access.AccessCommands;
+import org.ftqueue.shell.command.access.InviteCommand;
 import org.ftqueue.shell.command.backup.BackupCommands;
 import org.ftqueue.shell.command.backup.RecoverCommand;
 import org.ftqueue.shell.command.batch.BatchCommands;
@@ -86,6 +87,7 @@ final class CommandTree {
             new TopLevel("chat", ChatCommands.class),
             new TopLevel("cluster", ClusterCommands.class),
             new TopLevel("access", AccessCommands.class),
+            new TopLevel("invite", InviteCommand.class),
             new TopLevel("session", SessionCommands.class),
             new TopLevel("worker", WorkerCommands.class),
             new TopLevel("schedule", ScheduleCommands.class),

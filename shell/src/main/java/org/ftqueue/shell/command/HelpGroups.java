@@ -23,7 +23,7 @@ final class HelpGroups {
             new Group("Use queues", List.of("batch", "group", "definitions", "sqs", "outbox")),
             new Group("Monitor and manage a cluster", List.of("watch", "worker", "cluster", "doctor", "support-dump")),
             new Group("Run nodes", List.of("init", "node", "log", "config")),
-            new Group("Secure a cluster", List.of("cert", "access", "session")),
+            new Group("Secure a cluster", List.of("invite", "cert", "access", "session")),
             new Group("Back up and restore", List.of("backup", "recover")),
             new Group("Demos and benchmarks", List.of("demo", "bench")),
             new Group(

@@ -17,7 +17,7 @@ final class ShortHelp {
             Scripts   test, expect, load, source, sleep, echo, watch, timing
             Jobs      schedule, batch, group, definitions, sqs, outbox, worker
             Operate   use, cluster, console, doctor, node, log, config, cert, access,
-                      session, backup, recover, support-dump, completion, version
+                      invite, session, backup, recover, support-dump, completion, version
             Explore   demo, bench, sequencer, causal, clocks
 
             Put text in quotes. Tab completes, Ctrl-C cancels, and quit or Ctrl-D leaves.
