@@ -40,11 +40,11 @@ class BadYamlTest {
                 bad(
                         "a list",
                         "- a\n- b\n",
-                        ":1: the file must be a mapping with the keys cluster, data, nodes, tls, sqs, raft"),
+                        ":1: the file must be a mapping with the keys cluster, data, allowUsers, nodes, tls, sqs, raft"),
                 bad(
                         "a word",
                         "hello\n",
-                        ":1: the file must be a mapping with the keys cluster, data, nodes, tls, sqs, raft"),
+                        ":1: the file must be a mapping with the keys cluster, data, allowUsers, nodes, tls, sqs, raft"),
                 bad("no nodes", "cluster: c\nnodes: []\n", ":2: 'nodes' must be a list with at least one entry"),
                 bad("one node, not a list", "cluster: c\nnodes: 5\n", ":2: 'nodes' must be a list with at least one"),
                 bad(

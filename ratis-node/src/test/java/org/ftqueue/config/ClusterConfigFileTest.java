@@ -1,6 +1,7 @@
 package org.ftqueue.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Files;
@@ -174,7 +175,7 @@ class ClusterConfigFileTest {
             cluster: demo                 | clusterr: demo                | raft.yaml:1: unknown key 'clusterr'; did you mean 'cluster'?
             cluster: demo                 | cluster: my demo              | raft.yaml:1: 'cluster' must be 1 to 64 letters, digits, - or _, not 'my demo'
             cluster: demo                 | cluster: [a]                  | raft.yaml:1: 'cluster' must be a single value
-            data: state                   | zzzzzzzzz: 1                  | raft.yaml:2: unknown key 'zzzzzzzzz'; known keys are cluster, data, nodes, tls, sqs, raft, limits
+            data: state                   | zzzzzzzzz: 1                  | raft.yaml:2: unknown key 'zzzzzzzzz'; known keys are cluster, data, allowUsers, nodes, tls, sqs, raft, limits
             data: state                   | cluster: other                | raft.yaml:2: key 'cluster' is given twice
             id: n1,                       | id: x1,                       | raft.yaml:4: 'nodes[0].id' must be a node id such as n1, not 'x1'
             id: n1,                       | id: 2,                        | raft.yaml:5: node n2 is listed twice
@@ -237,10 +238,19 @@ class ClusterConfigFileTest {
 
     @Test
     void everyKeyIsWritten() {
-        String written = ClusterConfigFile.write(parse(GOOD + "sqs: {url: 'http://q'}\n"))
+        String written = ClusterConfigFile.write(parse(GOOD + "sqs: {url: 'http://q'}\nallowUsers: shop\n"))
                 + ClusterConfigFile.write(parse(GOOD.replace("line:", "sqs:")))
                 + ClusterConfigFile.write(parse(SECURED.replace("mode:", "key: k, authority: a, mode:")));
         assertThat(ConfigKeys.FILE.keys()).allSatisfy(key -> assertThat(written).contains(key.name() + ": "));
+    }
+
+    @Test
+    void allowedUsersAreAListWithCommas() {
+        ClusterConfig config = parse(GOOD + "allowUsers: shop, 1001\n");
+
+        assertThat(config.users()).isEqualTo(new AllowedUsers(List.of("shop", "1001"), false));
+        assertThat(parse(ClusterConfigFile.write(config)).users()).isEqualTo(config.users());
+        assertThatThrownBy(() -> parse(GOOD + "allowUsers: '*'\n")).hasMessageContaining("user names or ids");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
@@ -35,12 +36,66 @@ class BootTroubleIT {
                 "${start[@]}" >log &
                 "$FTQ" queue create jobs --connect 192.0.2.1:7201 --deadline 50s >/dev/null
                 echo "with a full pipe: $?"
+                checks() { "$FTQ" doctor --connect 192.0.2.1:7201 --deadline 40s | grep -E '^(access|backup)' | cut -f 3,4 | cut -c 1-28; }
+                checks
+                "$FTQ" backup create one.ftqb --connect 192.0.2.1:7201 >/dev/null
                 kill $!
                 wait $!
                 echo "stopped: $?"
+
+                "${start[@]}" >/dev/null &
+                "$FTQ" queue size jobs --connect 192.0.2.1:7201 --deadline 50s >/dev/null
+                checks
+                kill $!
+                wait $!
                 """);
 
-        Ended ended = FtqCommand.in(UserEnvironment.at(home))
+        Ended ended = boot(home);
+
+        assertThat(ended.out().lines())
+                .as(ended.err())
+                .containsExactly(
+                        "without the address: 4",
+                        "with a full pipe: 0",
+                        "warning\tit listens beyond lo",
+                        "ok\tit has no backup yet",
+                        "stopped: 0",
+                        "warning\tit listens beyond lo",
+                        "ok\tthe last backup was 0 min");
+        assertThat(ended.err()).contains("this machine does not have that address now");
+    }
+
+    @Test
+    void aNameThatResolvesToLoopbackIsNamedByTheStartAndByDoctor(@TempDir Path home) throws IOException {
+        Files.writeString(home.resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 alpha\n192.0.2.2 beta\n");
+        Files.writeString(home.resolve("cluster.yaml"), """
+                cluster: boot
+                nodes:
+                  - {id: n1, host: alpha, raft: 7101, binary: 7201}
+                  - {id: n2, host: beta, raft: 7101, binary: 7201}
+                """);
+        Files.writeString(home.resolve("boot"), """
+                export FTQ_PROFILE=local JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=hosts
+                ip link set lo up
+                "$FTQ" doctor --config cluster.yaml --id n1 -o json
+                coproc { exec "$FTQ" node start --config cluster.yaml --id n1 --bootstrap 2>&1 >/dev/null; }
+                sed '/waits for/q' <&"${COPROC[0]}" >&2
+                kill $COPROC_PID
+                wait
+                """);
+
+        Ended ended = boot(home);
+
+        assertThat(List.of(ended.out(), ended.err()))
+                .allSatisfy(said -> assertThat(said)
+                        .contains(
+                                "the name alpha resolves to the loopback address 127.0.1.1 on this machine",
+                                "'bind: 0.0.0.0'",
+                                "/etc/hosts"));
+    }
+
+    private static Ended boot(Path home) {
+        return FtqCommand.in(UserEnvironment.at(home))
                 .with(
                         "FTQ",
                         Distribution.ofSystemProperty()
@@ -48,10 +103,5 @@ class BootTroubleIT {
                                 .resolve("bin/ftq")
                                 .toString())
                 .shell("cd '" + home + "' && unshare --net bash boot");
-
-        assertThat(ended.out().lines())
-                .as(ended.err())
-                .containsExactly("without the address: 4", "with a full pipe: 0", "stopped: 0");
-        assertThat(ended.err()).contains("this machine does not have that address now");
     }
 }

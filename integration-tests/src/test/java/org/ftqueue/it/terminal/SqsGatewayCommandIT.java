@@ -2,6 +2,7 @@ package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.FreePorts;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,28 @@ class SqsGatewayCommandIT {
                 .contains("\"delayed\":1");
         assertThat(ended.err()).isEmpty();
         assertThat(ended.code()).isZero();
+    }
+
+    @Test
+    @NeedsRoot
+    void itLendsItsRightsOnlyToItsOwnAndAllowedUsers() {
+        FtqCommand ftq = FtqCommand.in(UserEnvironment.at(DESK.home()));
+        Ended ended = ftq.shell("""
+                coproc { exec '%s' sqs gateway --dir '%s' --listen 127.0.0.1:%d --allow-user root,54321; }
+                gateway=$COPROC_PID
+                read -r url <&"${COPROC[0]}"
+                for user in 54321 54322; do
+                  setpriv --reuid=$user --regid=$user --clear-groups curl -q -s --noproxy '*' "$url/?Action=ListQueues"
+                  echo
+                done
+                kill "$gateway"
+                wait "$gateway"
+                """.formatted(
+                ftq.program(), DESK.cluster().directory(), FreePorts.take(1).pop()));
+
+        String why = "the gateway serves only its own user and root, not the user with id 54322";
+        assertThat(ended.out()).containsSubsequence("<ListQueuesResult", "<Code>AccessDenied</Code>", why);
+        assertThat(ended.err()).contains(why);
     }
 
     @Test
