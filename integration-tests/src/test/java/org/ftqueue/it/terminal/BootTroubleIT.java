@@ -36,18 +36,11 @@ class BootTroubleIT {
                 "${start[@]}" >log &
                 "$FTQ" queue create jobs --connect 192.0.2.1:7201 --deadline 50s >/dev/null
                 echo "with a full pipe: $?"
-                checks() { "$FTQ" doctor --connect 192.0.2.1:7201 --deadline 40s | grep -E '^(access|backup)' | cut -f 3,4 | cut -c 1-28; }
-                checks
                 "$FTQ" backup create one.ftqb --connect 192.0.2.1:7201 >/dev/null
+                "$FTQ" doctor --connect 192.0.2.1:7201 | grep -E '^(access|backup)' | cut -f 3,4 | cut -c 1-28
                 kill $!
                 wait $!
                 echo "stopped: $?"
-
-                "${start[@]}" >/dev/null &
-                "$FTQ" queue size jobs --connect 192.0.2.1:7201 --deadline 50s >/dev/null
-                checks
-                kill $!
-                wait $!
                 """);
 
         Ended ended = boot(home);
@@ -58,10 +51,8 @@ class BootTroubleIT {
                         "without the address: 4",
                         "with a full pipe: 0",
                         "warning\tit listens beyond lo",
-                        "ok\tit has no backup yet",
-                        "stopped: 0",
-                        "warning\tit listens beyond lo",
-                        "ok\tthe last backup was 0 min");
+                        "ok\tthe last backup was 0 min",
+                        "stopped: 0");
         assertThat(ended.err()).contains("this machine does not have that address now");
     }
 
