@@ -66,10 +66,5 @@ class CurrentClusterIT {
         assertThat(ftq.run("--dir", stopped, "--deadline", "1s", "cluster", "status")
                         .out())
                 .contains("unreachable");
-
-        // The warning comes first; the wrong count saves the start of three more nodes.
-        assertThat(ftq.run("local", "start", "--nodes", "0").err())
-                .contains("1 of 1 in " + stopped + " will stay down until you run 'ftq local start --dir " + stopped
-                        + "'");
     }
 }

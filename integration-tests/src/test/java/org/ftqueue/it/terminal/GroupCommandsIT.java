@@ -217,11 +217,9 @@ class GroupCommandsIT {
     }
 
     @Test
-    void aLimitOfZeroAndAMistypedGroupGetAWarning() {
+    void aPauseOfAnEmptyGroupSaysSo() {
         done("queue create zero");
-        assertThat(remarks("queue set zero --fair on --group-max-leased 0")).contains("no limit", "ftq group pause");
-        assertThat(remarks("group set zero ann --max-leased 0")).contains("no limit", "ftq group pause");
-        assertThat(remarks("group set zero ann --rate 0")).contains("no limit", "ftq group pause");
+        done("queue set zero --fair on");
         assertThat(remarks("group set zero ann --max-leased none --rate 10/s")).isEmpty();
         assertThat(remarks("group pause zero Ann")).contains("has no items");
     }

@@ -312,8 +312,7 @@ class InteractiveShellIT {
                     .until(() -> worker.details(queue).join().traffic().waiting() == 1);
             shell.awaitCursorAfter("> ");
             shell.type("queue destroy precious\r");
-            shell.awaitScreen("and stop 1 waiting worker.");
-            shell.type("n\r");
+            shell.awaitScreen("has 1 waiting worker");
             shell.awaitCursorAfter("> ");
             assertThat(worker.details(queue).join().traffic().waiting()).isOne();
         }

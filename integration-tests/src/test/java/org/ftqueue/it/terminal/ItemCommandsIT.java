@@ -170,7 +170,7 @@ class ItemCommandsIT {
         done("queue set limited --max-items 2 --max-bytes 100");
         assertThat(done("queue set limited --max-bytes None -o json")).contains("\"maxBytes\":0");
         done("queue set limited --max-bytes 100");
-        done("queue set limited --max-bytes 0");
+        done("queue set limited --max-bytes none");
         assertThat(done("queue set limited --max-deliveries none -o table")).contains("no limit");
         done("queue pause limited");
         assertThat(run("queue push limited b c").err()).contains("LIMIT_EXCEEDED");

@@ -192,13 +192,6 @@ class JobCommandsIT {
     }
 
     @Test
-    void theCheckpointOfARelayGoesWithAWarning() {
-        done("queue create ftq.outbox.7");
-        assertOneLine(0, "pushed twice", "queue purge ftq.outbox.7 --yes");
-        assertOneLine(0, "pushed twice", "queue destroy ftq.outbox.7");
-    }
-
-    @Test
     void aQueueThatBecomesFairSaysHowItsDeadMessagesKeepTheirTenants() {
         done("queue create late");
         done("queue push late a --attr AWS.MessageGroupId=acme");

@@ -217,20 +217,6 @@ class JobFilesIT {
     }
 
     @Test
-    void aFileOfSeveralRequestsWarnsOnceThatOnlyAKeyMakesItSafeToRepeat() throws IOException {
-        done("queue create repeats");
-        String large = " " + save("{}\n".repeat(20_001));
-        for (String command : List.of("queue push repeats --file", "queue import repeats --rows")) {
-            assertThat(run(command + large).err()).containsOnlyOnce("has --key from the start is safe to repeat");
-            assertThat(run(command + " " + save("{}\n{}\n")).err()).doesNotContain("--key");
-        }
-        done("queue create refuses");
-        done("queue set refuses --max-items 1");
-        assertThat(run("queue push refuses --file" + large).err()).contains("safe to repeat", "LIMIT_EXCEEDED");
-        assertThat(run("queue import repeats --rows --key k" + large)).isEqualTo(new Ended(0, "20001\n", ""));
-    }
-
-    @Test
     void theListOfQueuesFitsFortyColumns() {
         done("queue create narrow-terminal");
         TerminalSession list = DESK.terminal(40, 24, Desk.XTERM, DESK.environment(), "queue", "list", "narrow-*");

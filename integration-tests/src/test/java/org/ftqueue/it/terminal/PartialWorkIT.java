@@ -52,21 +52,22 @@ class PartialWorkIT {
         push.getOutputStream().write(Item.of("a\nb\nc\nhal"));
         push.getOutputStream().flush();
         awaitItems("piped");
-        assertThat(DESK.home().resolve("said")).content().contains("repeating it pushes the first jobs twice");
 
         assertThat(signalled(push))
-                .endsWith("\nftq: interrupted\nftq: 3 items were pushed before; continue with --from-line 4\n");
+                .endsWith("ftq: interrupted\nftq: 3 items were pushed before; continue with --from-line 4\n");
         assertThat(done("queue pop piped --count 9")).isEqualTo("a\nb\nc\n");
     }
 
     @Test
-    void aPipeThatEndsInALineGetsAWarningAndAFileDoesNot() {
+    void aPipeThatEndsWithinJsonStopsThereAndOtherLastLinesNeedNoEnd() {
         done("queue create cut");
-        FtqCommand ftq = DESK.ftq().reading("a\nhal");
-        assertThat(ftq.shell("cat | ftq queue push cut --file -").err())
-                .containsOnlyOnce("the last item is incomplete");
-        assertThat(ftq.shell("ftq queue push cut --file -")).isEqualTo(new Ended(0, "", ""));
-        assertThat(done("queue pop cut --count 9")).isEqualTo("a\nhal\na\nhal\n");
+        Ended cut = DESK.ftq().reading("{\"n\":1}\n{\"n\":2,\"amount\":12").shell("cat | ftq queue push cut --file -");
+        assertThat(cut.code()).isEqualTo(2);
+        assertThat(cut.err())
+                .contains("line 2: is only a part", "1 item was pushed before; continue with --from-line 2");
+        assertThat(DESK.ftq().reading("a\nb").shell("cat | ftq queue push cut --file -"))
+                .isEqualTo(new Ended(0, "", ""));
+        assertThat(done("queue pop cut --count 9")).isEqualTo("{\"n\":1}\na\nb\n");
     }
 
     @Test

@@ -74,7 +74,10 @@ class SingleSettingsIT {
         assertThat(warning("queue set left --dead-letters second"))
                 .contains("(1) stay in queue 'first'", "ftq queue items first");
         assertThat(warning("queue set left --dead-letters none"))
-                .contains("a queue named 'none'", "--max-deliveries none --dead-letters second");
+                .contains("would name a queue 'none'", "--max-deliveries none");
+        assertThat(done("queue list left -o json")).contains("\"deadLetters\":\"second\"");
+        done("queue create none");
+        done("queue set left --dead-letters none");
         assertThat(warning("queue set left --keep-done none")).contains("drops its done items (1)");
         assertThat(warning("queue set left --max-items 1")).contains("holds more than its new limit");
     }

@@ -87,14 +87,17 @@ class TextIT {
     }
 
     @Test
-    void anEmptyLineIsAnItemWithAWarningOrIsSkipped() throws IOException {
+    void anEmptyLineIsRefusedOrSkippedOrRaw() throws IOException {
         String file = Files.writeString(DESK.home().resolve("jobs.jsonl"), "{\"id\": 1}\n\n{\"id\": 2}\n \n")
                 .toString();
         assertThat(ftq.run("queue", "push", "jobs", "--file", file))
-                .isEqualTo(new Ended(
-                        0,
-                        "",
-                        "ftq: " + file + ", line 2: is empty; such lines become items, unless you add --skip-empty\n"));
+                .isEqualTo(
+                        new Ended(
+                                2,
+                                "",
+                                "ftq: " + file
+                                        + ", line 2: is empty; add --skip-empty to leave such lines out, or --raw to push them; nothing was pushed\n"));
+        assertThat(ftq.run("queue", "push", "jobs", "--file", file, "--raw")).isEqualTo(new Ended(0, "", ""));
         assertThat(popped()).isEqualTo("{\"id\": 1}\n\n{\"id\": 2}\n \n");
 
         assertThat(ftq.run("queue", "push", "jobs", "--file", file, "--skip-empty"))
@@ -103,11 +106,17 @@ class TextIT {
     }
 
     @Test
-    void indentedJsonIsPushedWithAWarning() throws IOException {
+    void indentedJsonAndAnExportAreRefused() throws IOException {
         Path file = Files.writeString(DESK.home().resolve("jobs.json"), "[\n  {\"id\": 1}\n]\n");
         Ended ended = ftq.run("queue", "push", "jobs", "--file", file.toString());
-        assertThat(ended.code()).isZero();
-        assertThat(ended.err()).hasLineCount(1).contains("looks like JSON that spans several lines");
+        assertThat(ended.code()).isEqualTo(2);
+        assertThat(ended.err()).hasLineCount(1).contains("line 1: is only a part of a JSON value", "--whole");
+
+        ftq.done("queue", "push", "jobs", "a");
+        Files.writeString(file, ftq.done("queue", "export", "jobs"));
+        assertThat(ftq.run("queue", "push", "jobs", "--file", file.toString()).err())
+                .contains("'ftq queue import'");
+        assertThat(popped()).isEqualTo("a\n");
     }
 
     @Test

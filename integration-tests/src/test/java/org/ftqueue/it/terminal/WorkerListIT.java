@@ -85,11 +85,11 @@ class WorkerListIT {
             Awaitility.await()
                     .until(() -> client.details(queue).join().traffic().waiting() == 1);
 
-            FtqCommand.Ended destroyed = ftq.run("queue", "destroy", "awaited");
+            FtqCommand.Ended refused = ftq.run("queue", "destroy", "awaited");
 
-            assertThat(destroyed.err()).startsWith("ftq: warning: queue 'awaited' has 1 waiting worker;");
-            assertThat(destroyed.out()).isEqualTo("0\n");
-            assertThat(destroyed.code()).isZero();
+            assertThat(refused.err()).startsWith("ftq: queue 'awaited' has 1 waiting worker,");
+            assertThat(refused.code()).isEqualTo(2);
+            assertThat(ftq.done("queue", "destroy", "awaited", "--force")).isEqualTo("0\n");
         }
     }
 

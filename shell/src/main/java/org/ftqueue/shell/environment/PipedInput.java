@@ -44,9 +44,7 @@ public final class PipedInput extends InputStream {
     private int complete;
     private boolean begun;
     private long gatheringEndNanos;
-    private boolean sawLineEnd;
     private boolean ended;
-    private boolean endedInLine;
 
     private PipedInput(InputStream source, Duration gathering, Duration signalDelay) {
         this.source = source;
@@ -69,16 +67,6 @@ public final class PipedInput extends InputStream {
         PipedInput input = new PipedInput(source, gathering, signalDelay);
         input.reader.start();
         return input;
-    }
-
-    /** Returns whether the writer may write more, as far as the calls so far have shown. */
-    public boolean isOpen() {
-        return !ended;
-    }
-
-    /** Returns whether it has ended, and its last line lacks the line end that earlier ones had. */
-    public boolean seemsCutOff() {
-        return endedInLine && sawLineEnd;
     }
 
     /** Returns how many bytes of complete lines can be read at once. Blocks only in the first second of the input. */
@@ -142,7 +130,6 @@ public final class PipedInput extends InputStream {
         if (ShutdownHook.isEnding()) {
             throw Failure.interrupted();
         }
-        endedInLine = complete < held.length;
         complete = held.length;
         return true;
     }
@@ -158,7 +145,6 @@ public final class PipedInput extends InputStream {
         System.arraycopy(bytes, 0, held, kept, bytes.length);
         at = 0;
         complete = Math.max(endOfLines(held, held.length), completesLineFeed ? 1 : 0);
-        sawLineEnd |= complete > 0;
         if (complete == 0 && held.length > BLOCK_BYTES) {
             // A long line is passed on in parts. Its last byte stays, as the sign that it is incomplete.
             complete = held.length - 1;

@@ -91,7 +91,7 @@ public final class FailureReport {
         return ExitCode.USAGE.code();
     }
 
-    /** The exit code, if a word that was understood as a label or an item looks like a mistyped option or a unit. */
+    /** The exit code, if a word that was understood as a label or an item is a likely mistake. */
     public Optional<Integer> misreadWord(ParseResult parsed) {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
@@ -107,13 +107,12 @@ public final class FailureReport {
                 .toList();
         Optional<String> error = DashedWords.unknownOption(command, words)
                 .map(option -> unknownOption(command, option))
-                .or(() -> firstError(splits));
-        if (error.isPresent()) {
-            report(error.get());
-            return Optional.of(ExitCode.USAGE.code());
-        }
-        splits.forEach(split -> split.warning().ifPresent(line -> errors.remark("ftq: " + Secrets.hide(line))));
-        return Optional.empty();
+                .or(() -> firstError(splits))
+                .or(() -> command.getCommandSpec().userObject() instanceof ShellCommand leaf
+                        ? leaf.likelyMistake(words.contains("--") ? words.subList(0, words.indexOf("--")) : words)
+                        : Optional.empty());
+        error.ifPresent(this::report);
+        return error.map(told -> ExitCode.USAGE.code());
     }
 
     private static Optional<String> firstError(List<SplitValue> splits) {

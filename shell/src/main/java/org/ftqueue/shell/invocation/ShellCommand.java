@@ -1,5 +1,7 @@
 package org.ftqueue.shell.invocation;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.ftqueue.shell.environment.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +19,16 @@ public abstract class ShellCommand implements Callable<Integer> {
 
     /** Adds the options that no field declares. Called once, before parsing. */
     public void addOptions(CommandSpec command) {}
+
+    /**
+     * Returns a refusal that says how to write either meaning, if the parsed line is probably not what was meant. A check of a script
+     * calls it too, so it reads no file and no cluster.
+     *
+     * @param examined the words of the line before {@code --}
+     */
+    public Optional<String> likelyMistake(List<String> examined) {
+        return Optional.empty();
+    }
 
     /** Returns what the process tells its caller. */
     protected abstract ExitCode run(Invocation shell) throws Exception;

@@ -46,8 +46,12 @@ record SplitValue(OptionSpec option, String value, String next) {
         return arguments.lastIndexOf(next) == 0 && !parsed.hasMatchedOption("--id");
     }
 
-    /** Returns the error if a unit follows a number that has none. */
+    /** Returns the refusal if the next word looks like more of the value. */
     Optional<String> error() {
+        return unitAfterNumber().or(this::furtherValue);
+    }
+
+    private Optional<String> unitAfterNumber() {
         boolean unit = isDuration() ? Durations.isUnit(next) : isSize() && Sizes.isUnit(next);
         if (!unit || !ENDS_IN_BARE_NUMBER.matcher(value).matches()) {
             return Optional.empty();
@@ -61,10 +65,9 @@ record SplitValue(OptionSpec option, String value, String next) {
                         : line);
     }
 
-    /** Returns a warning if the next word looks like more of the value, but may well be an item. */
-    Optional<String> warning() {
+    private Optional<String> furtherValue() {
         String name = option.longestName();
-        String line = "'" + Fitting.cut(next, 40) + "' is an argument, not a part of " + name + "; ";
+        String line = "'" + Fitting.cut(next, 40) + "' would be an argument, not a part of " + name + "; ";
         if (option.paramLabel().equals("NAME=VALUE") && ASSIGNMENT.matcher(next).matches()) {
             return Optional.of(line + "repeat " + name + " for each value, or put arguments after --");
         } else if (isDuration()

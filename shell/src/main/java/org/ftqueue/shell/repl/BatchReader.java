@@ -3,6 +3,7 @@ package org.ftqueue.shell.repl;
 import java.io.BufferedReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -46,6 +47,7 @@ public final class BatchReader {
     }
 
     private final LineRunner runner;
+    private final Collection<String> names;
     private final Rules rules;
     private final PrintStream out;
     private final ScriptErrors err;
@@ -53,9 +55,15 @@ public final class BatchReader {
     private int firstFailure;
     private long commands;
 
-    /** @param err where the commands of {@code runner} print their messages too */
-    public BatchReader(LineRunner runner, Rules rules, PrintStream out, ScriptErrors err) {
+    /**
+     * Creates a reader for one script.
+     *
+     * @param names the words that a command can begin with
+     * @param err where the commands of {@code runner} print their messages too
+     */
+    public BatchReader(LineRunner runner, Collection<String> names, Rules rules, PrintStream out, ScriptErrors err) {
         this.runner = runner;
+        this.names = names;
         this.rules = rules;
         this.out = out;
         this.err = err;
@@ -80,7 +88,7 @@ public final class BatchReader {
         ScriptLines script = new ScriptLines(lines.iterator(), isFile);
         try {
             while (script.hasNext()) {
-                script.next();
+                Misreading.requireCommands(script.next().statements(), names);
             }
         } catch (LineSyntaxException e) {
             return syntaxError(source, script.number(), e);
@@ -106,6 +114,7 @@ public final class BatchReader {
             long last = 0;
             while (script.hasNext()) {
                 ScriptLines.Line line = script.next();
+                Misreading.requireCommands(line.statements(), names);
                 last = line.last();
                 if (line.first() < rules.fromLine()) {
                     skip(source, line);
@@ -168,7 +177,7 @@ public final class BatchReader {
 
     private int run(Statement statement) {
         commands++;
-        statement.warning().ifPresent(errors::failure);
+
         return runner.run(statement.words());
     }
 
@@ -205,7 +214,8 @@ public final class BatchReader {
 
     private int syntaxError(String source, long number, LineSyntaxException e) {
         err.moveTo(source + ", line " + number);
-        errors.failure(e.getMessage());
+        errors.failure(
+                e.getMessage() + (commands == 0 ? "" : "; commands that have run before this line: " + commands));
         return ExitCode.USAGE.code();
     }
 }

@@ -14,11 +14,14 @@ import java.util.OptionalInt;
  * of a line feed joins the two lines. A statement may start with the word {@code ftq}, as examples do.
  *
  * <p>What a word processor or a web page puts in the place of quotes and blanks is refused where it would have been one:
- * it means nothing here, and whoever pasted the line cannot see that.
+ * it means nothing here, and whoever pasted the line cannot see that. So is each {@link Misreading}.
  */
 public final class LineParser {
     /** In characters: several times what one command can carry. */
     private static final int LONGEST_CONTINUED = 16 << 20;
+
+    private static final int MOST_STATEMENTS = 10_000;
+    private static final int MOST_WORDS = 200_000;
 
     private final StringBuilder line;
     private final Iterator<String> following;
@@ -29,7 +32,10 @@ public final class LineParser {
     private StringBuilder word;
     private int at;
     private int wordStart;
-    private Optional<String> warning = Optional.empty();
+    private int wordsInLine;
+
+    /** Whether only the words are wanted, of a line that is still being typed. */
+    private boolean lenient;
 
     private LineParser(StringBuilder line, Iterator<String> following) {
         this.line = line;
@@ -50,6 +56,7 @@ public final class LineParser {
     /** Reads only up to the end of what has been typed, where a quote may still be open. */
     public static UnfinishedStatement unfinished(String typed) {
         LineParser parser = new LineParser(new StringBuilder(typed), Collections.emptyIterator());
+        parser.lenient = true;
         try {
             parser.readWords();
         } catch (LineSyntaxException open) {
@@ -153,10 +160,7 @@ public final class LineParser {
 
     private void quoted(char quote) throws LineSyntaxException {
         int column = at;
-        if (quote == '"' && followsBracket()) {
-            warning = Optional.of("the \" in column " + column
-                    + " is removed, as in a shell; put JSON in single quotes: '{\"a\": 1}'");
-        }
+        suspectIf(quote == '"' && followsBracket(line, at - 1));
         // An apostrophe, or a quote that was left open, must not swallow the commands below it.
         boolean apostrophe = isLetterOrDigit(at - 2);
         int endOfLine = line.length();
@@ -190,12 +194,13 @@ public final class LineParser {
         throw LineSyntaxException.unfinished(open);
     }
 
-    private boolean followsBracket() {
-        int before = at - 2;
-        while (before >= 0 && line.charAt(before) == ' ') {
+    /** Returns whether a bracket of JSON stands before this index. */
+    static boolean followsBracket(CharSequence text, int index) {
+        int before = index - 1;
+        while (before >= 0 && text.charAt(before) == ' ') {
             before--;
         }
-        return before >= 0 && "{[".indexOf(line.charAt(before)) >= 0;
+        return before >= 0 && "{[".indexOf(text.charAt(before)) >= 0;
     }
 
     private char escaped() throws LineSyntaxException {
@@ -213,8 +218,12 @@ public final class LineParser {
         return word;
     }
 
-    private void endWord(int end) {
+    private void endWord(int end) throws LineSyntaxException {
         if (word != null) {
+            if (++wordsInLine > MOST_WORDS) {
+                throw new LineSyntaxException(
+                        "a line has at most " + MOST_WORDS + " words; push more items with --file");
+            }
             String text = word.toString();
             words.add(text);
             typed.add(new Misreading.Word(text, wordStart, end, dropped));
@@ -247,9 +256,16 @@ public final class LineParser {
         if (words.size() > 1 && words.get(0).equals("ftq")) {
             words.remove(0);
         }
-        statements.add(new Statement(words, ignoreFailure, warning.or(new Misreading(line, typed, end)::find)));
+        if (statements.size() == MOST_STATEMENTS) {
+            throw new LineSyntaxException(
+                    "a line has at most " + MOST_STATEMENTS + " commands; write one on each line");
+        }
+        Optional<String> mistake = lenient ? Optional.empty() : new Misreading(line, typed, end).find();
+        if (mistake.isPresent()) {
+            throw new LineSyntaxException(mistake.get());
+        }
+        statements.add(new Statement(words, ignoreFailure));
         typed.clear();
-        warning = Optional.empty();
         words = new ArrayList<>();
     }
 }

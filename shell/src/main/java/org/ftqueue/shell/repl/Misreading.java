@@ -1,6 +1,7 @@
 package org.ftqueue.shell.repl;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -10,7 +11,8 @@ import java.util.regex.Pattern;
 import org.ftqueue.tls.Secrets;
 
 /**
- * Finds where the syntax would read a statement otherwise than its author probably meant, and shows the right form.
+ * Finds where the syntax would read a statement otherwise than its author probably meant, and shows how to write either
+ * meaning.
  *
  * @param line the text that holds the statement
  * @param words the words of the statement, at least one
@@ -35,14 +37,40 @@ record Misreading(CharSequence line, List<Word> words, int end) {
         }
     }
 
-    /** Returns the cause and the remedy of the first likely mistake. */
+    /** Returns the cause and the remedy of the first likely mistake. The items of a push after {@code --} have none. */
     Optional<String> find() {
+        List<String> texts = words.stream().map(Word::text).toList();
+        int push = texts.indexOf("push");
+        int dashes = push < 0 ? -1 : texts.subList(push, texts.size()).indexOf("--");
+        if (dashes >= 0 && push + dashes < words.size() - 1) {
+            Word last = words.get(push + dashes);
+            return new Misreading(line, words.subList(0, push + dashes + 1), last.end()).find();
+        }
         List<Word> message = message();
         return dropped().or(() -> comment(message)).or(() -> operator(message)).or(() -> innerQuotes(message));
     }
 
+    /**
+     * Refuses statements of which a later one is no command. The first half of a text must not be stored before its second half fails.
+     *
+     * @param commands the words that a command can begin with
+     */
+    static void requireCommands(List<Statement> statements, Collection<String> commands) throws LineSyntaxException {
+        for (Statement statement : statements.subList(Math.min(1, statements.size()), statements.size())) {
+            String word = statement.words().get(0);
+            if (!statement.leaves()
+                    && !statement.ignoreFailure()
+                    && !commands.contains(word)
+                    && !word.startsWith("-")
+                    && !OpCodeLine.beginsAt(word, 0)) {
+                throw new LineSyntaxException(quoted(word)
+                        + " is no command; if it belongs to the text before it, put that in quotes: 'one; two'");
+            }
+        }
+    }
+
     /** Returns the text as one word of this shell, or a placeholder if it is long. */
-    static String quoted(String text) {
+    private static String quoted(String text) {
         if (text.length() > LONGEST_EXAMPLE) {
             return text.contains("'") ? "\"TEXT\"" : "'TEXT'";
         }
@@ -64,7 +92,10 @@ record Misreading(CharSequence line, List<Word> words, int end) {
                 .findFirst()
                 .map(word -> {
                     int index = word.dropped().orElseThrow();
-                    return character(index) + " is removed, as in a shell; " + remedy(word);
+                    return line.charAt(index) == '"' && LineParser.followsBracket(line, index)
+                            ? character(index)
+                                    + " would be removed, as in a shell; put JSON in single quotes, '{\"a\": 1}', or leave its quotes out"
+                            : removed(index, word);
                 });
     }
 
@@ -79,7 +110,8 @@ record Misreading(CharSequence line, List<Word> words, int end) {
         boolean inMessage = message.contains(last) && last.isBare();
         boolean attached = rest.length() > 1 && rest.charAt(1) != '#' && !Character.isWhitespace(rest.charAt(1));
         return inMessage || attached
-                ? Optional.of(character(index) + " begins a comment; "
+                ? Optional.of(character(index) + " begins a comment; for a comment, "
+                        + (inMessage ? "put the message in quotes, and " : "") + "write a space after it; "
                         + write(inMessage ? message.get(0).start() : index, end))
                 : Optional.empty();
     }
@@ -112,7 +144,11 @@ record Misreading(CharSequence line, List<Word> words, int end) {
         return message.stream()
                 .filter(word -> message.size() > 1 && isQuote(line.charAt(word.start())))
                 .findFirst()
-                .map(word -> character(word.start()) + " is removed, as in a shell; " + remedy(word));
+                .map(word -> removed(word.start(), word));
+    }
+
+    private String removed(int index, Word word) {
+        return character(index) + " would be removed, as in a shell; if that is meant, leave it out; " + remedy(word);
     }
 
     /** Returns the words that {@code chat send} joins to a message; none for another command. */

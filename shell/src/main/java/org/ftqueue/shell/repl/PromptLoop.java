@@ -60,34 +60,18 @@ public final class PromptLoop {
         }
     }
 
-    /** The first half of a message must not be sent before its second half fails as a command. */
-    private Optional<String> textAfterSemicolon(List<Statement> statements) {
-        return statements.stream()
-                .skip(1)
-                .filter(statement -> !statement.leaves())
-                .map(statement -> statement.words().get(0))
-                .filter(word -> !commands.contains(word) && !word.startsWith("-") && !OpCodeLine.beginsAt(word, 0))
-                .findFirst()
-                .map(word -> Misreading.quoted(word)
-                        + " is no command; if it belongs to the text before it, put that in quotes: 'one; two'");
-    }
-
     private boolean runLine(String line) {
         TypedLines typed = new TypedLines(line);
         List<Statement> statements;
         try {
             LineSource.requireText(line);
             statements = typed.parse();
+            Misreading.requireCommands(statements, commands);
         } catch (LineSyntaxException | Failure e) {
-            refuse(e.getMessage(), typed);
-            return true;
-        }
-        Optional<String> mistake = statements.stream()
-                .flatMap(one -> one.warning().stream())
-                .findFirst()
-                .or(() -> textAfterSemicolon(statements));
-        if (mistake.isPresent()) {
-            refuse("the line was not run: " + mistake.get(), typed);
+            errors.failure(e.getMessage());
+            if (typed.count() > 1) {
+                errors.failure("skipped all " + typed.count() + " lines");
+            }
             return true;
         }
         for (int i = 0; i < statements.size(); i++) {
@@ -107,12 +91,5 @@ public final class PromptLoop {
             }
         }
         return true;
-    }
-
-    private void refuse(String why, TypedLines typed) {
-        errors.failure(why);
-        if (typed.count() > 1) {
-            errors.failure("skipped all " + typed.count() + " lines");
-        }
     }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever is typed wrong gets one line on standard error, and nothing on standard output. None needs a cluster. */
 class BadInputTest {
@@ -45,6 +46,20 @@ class BadInputTest {
             2 | '99999999999' is not an int | qPush 1 99999999999
             2 | ITEM is missing; see | qPush 1
             2 | nothing to push | queue push q
+            2 | write --file -; to push '-', put -- before it | queue push q -
+            2 | '{a:1}' is JSON without its quotes | queue push q {a:1}
+            2 | '[{a:' is JSON without its quotes | queue push q [{a: 1}]
+            2 | repeat --attr for each value, or put arguments after -- | queue push q body --attr a=1 b=2
+            2 | write a duration as one word | queue push q body --delay 1h 30m
+            2 | write --rate none; to stop deliveries, use 'ftq queue pause' | queue set q --rate 0
+            2 | write --max-leased none; to stop deliveries, use 'ftq group pause' | group set q ann --max-leased 0
+            2 | write --group-rate none; to stop deliveries, use 'ftq group pause' | queue set q --group-rate=0
+            2 | for no retries, write --max-deliveries 1 | queue set q --max-deliveries 0
+            2 | --max-bytes 0 would mean no limit | queue set q --max-bytes 0MB
+            2 | --max-items 0 would mean no limit | --check -e 'queue set q --max-items 0'
+            2 | that would be a group named '-' | group set q - --rate 1/s
+            2 | up to 500 rows can be pushed twice | queue purge ftq.outbox.7 --yes
+            2 | use 'ftq queue destroy' with --force | queue destroy ftq.outbox.7
             2 | items and --file are given | queue push q item --file x
             2 | --attr 'tenant' has no value; write --attr NAME=VALUE | queue push q a --attr tenant
             2 | --attr 'a b': the name of an attribute has 1 to 256 characters | queue push q a --attr 'a b=1'
@@ -56,13 +71,13 @@ class BadInputTest {
             2 | such as 100/s | queue set q --rate 100
             2 | such as 100/s | queue set q --rate 5/2d
             2 | to deliver nothing, pause the queue | queue set q --rate 0/s
-            2 | --max-deliveries is a number from 1 to 2147483647, or 0 or none | queue set q --max-deliveries -1
-            2 | --max-deliveries is a number from 1 to 2147483647, or 0 or none | queue set q --max-deliveries 2147483648
+            2 | --max-deliveries is a number from 1 to 2147483647, or none | queue set q --max-deliveries -1
+            2 | --max-deliveries is a number from 1 to 2147483647, or none | queue set q --max-deliveries 2147483648
             2 | --count: '1,5' is not an int | queue pop q --count 1,5
             2 | not 10001 | queue pop q --count 10,001
             2 | write --delay 1,440min or | queue push q --delay 1,440 min
             2 | --max-items: 'many' is not a whole number or 'none' | queue set q --max-items many
-            2 | --max-bytes is a number from 1 upwards, or 0 or none, not -1 | queue set q --max-bytes -1
+            2 | --max-bytes is a number from 1 upwards, or none, not -1 | queue set q --max-bytes -1
             2 | --max-leased is a number from 1 to 1000000 | queue set q --max-leased -1
             2 | --max-leased is a number from 1 to 1000000 | queue set q --max-leased 1000001
             2 | a time to live is at most 366 days | queue push q a --ttl 400d
@@ -422,6 +437,23 @@ class BadInputTest {
         assertThat(world.err()).doesNotContain(" at org.");
         assertThat(world.out()).isEmpty();
         assertThat(actual).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "queue push q -- -",
+                "queue push q -- '{a:1}' < x",
+                "queue push q '{\"a\":1}' {} {name}",
+                "queue push q --attr a=1 --delay 1h -- b=2 30m",
+                "queue set q --rate 0.5/s --max-leased none --keep-done 0",
+                "group set --rate 1/s -- q -",
+                "queue destroy ftq.outbox.7 --force"
+            })
+    void whatARefusalProposesIsAccepted(String line) {
+        TestEnvironment world = new TestEnvironment(state);
+        assertThat(world.run("--check", "-e", line)).as(world.err()).isZero();
+        assertThat(world.err()).isEmpty();
     }
 
     @Test

@@ -128,11 +128,24 @@ class ScriptsTest {
     }
 
     @Test
-    void aScriptKeepsItsMeaningAndWarns() {
-        assertThat(world.input("echo room #5\necho I'm late, don't wait\n").run())
+    void aStreamStopsAtALikelyMistake() {
+        assertThat(world.input("echo one\necho room #5\necho never\n").run()).isEqualTo(2);
+        assertThat(world.out()).isEqualTo("one\n");
+        assertThat(errors())
+                .singleElement()
+                .asString()
+                .startsWith("ftq: standard input, line 2: ")
+                .contains("'#5'");
+    }
+
+    @Test
+    void aSkippedUseNeedsTheClusterOnTheCommandLine() throws IOException {
+        String script = script("a", "use staging", "echo rest");
+        assertThat(world.run("--from-line", "2", "-f", script)).isEqualTo(2);
+        assertThat(world.out()).isEmpty();
+        assertThat(world.run("--from-line", "2", "-f", script, "--connect", "127.0.0.1:1"))
                 .isZero();
-        assertThat(world.out()).isEqualTo("room\nIm late, dont wait\n");
-        assertThat(errors()).hasSize(2).allMatch(line -> line.startsWith("ftq: standard input, line "));
+        assertThat(world.out()).isEqualTo("rest\n");
     }
 
     @ParameterizedTest

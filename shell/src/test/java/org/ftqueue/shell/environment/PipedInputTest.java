@@ -51,7 +51,6 @@ class PipedInputTest {
             pipe.sink().write(ByteBuffer.wrap("a\nha".getBytes(UTF_8)));
             assertThat(input.read(new byte[9])).isEqualTo(2);
             assertThat(input.available()).isZero();
-            assertThat(input.isOpen()).isTrue();
 
             pipe.sink().write(ByteBuffer.wrap("lf\n".getBytes(UTF_8)));
             pipe.sink().close();
@@ -64,17 +63,7 @@ class PipedInputTest {
         try (PipedInput input = of("a\nb".getBytes(UTF_8))) {
             assertThat(input.readNBytes(2)).hasSize(2);
             assertThat(input.available()).isEqualTo(1);
-            assertThat(input.isOpen()).isFalse();
         }
-    }
-
-    @Test
-    void onlyALastLineThatLacksTheEndOfTheOthersSeemsCutOff() throws IOException {
-        assertThat(seemsCutOff("a\nb".getBytes(UTF_8))).isTrue();
-        assertThat(seemsCutOff(("a\n" + "b".repeat(200_000)).getBytes(UTF_8))).isTrue();
-        assertThat(seemsCutOff("a\nb\n".getBytes(UTF_8))).isFalse();
-        assertThat(seemsCutOff("a\nb\n".getBytes(UTF_16LE))).isFalse();
-        assertThat(seemsCutOff("a".getBytes(UTF_8))).isFalse();
     }
 
     @Test
@@ -87,14 +76,6 @@ class PipedInputTest {
         };
         try (PipedInput input = PipedInput.of(byteByByte, LONG, Duration.ZERO)) {
             assertThat(input.readAllBytes()).asString(UTF_16LE).isEqualTo("a\nb\n");
-            assertThat(input.seemsCutOff()).isFalse();
-        }
-    }
-
-    private static boolean seemsCutOff(byte[] bytes) throws IOException {
-        try (PipedInput input = of(bytes)) {
-            assertThat(input.readAllBytes()).isEqualTo(bytes);
-            return input.seemsCutOff();
         }
     }
 

@@ -21,8 +21,12 @@ import org.ftqueue.text.TextException;
 import org.ftqueue.text.TextLines;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BatchReaderTest {
+    private static final List<String> COMMANDS = List.of("a", "b", "fail");
+
     private final List<String> run = new ArrayList<>();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -33,7 +37,8 @@ class BatchReaderTest {
             run.add(String.join(" ", words));
             return words.get(0).equals("fail") ? Integer.parseInt(words.get(1)) : 0;
         };
-        return new BatchReader(runner, new Rules(keepGoing, echo), stream(out), new ScriptErrors(stream(err)));
+        return new BatchReader(
+                runner, COMMANDS, new Rules(keepGoing, echo), stream(out), new ScriptErrors(stream(err)));
     }
 
     @Test
@@ -62,6 +67,18 @@ class BatchReaderTest {
                 .isEqualTo(2);
         assertThat(run).isEmpty();
         assertThat(text(err)).isEqualTo("ftq: walk.ftq, line 3: the ' in column 3 is not closed\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a {\"n\":1}", "-a C:\\temp", "a < items.txt", "a wait; I come"})
+    void aLikelyMistakeStopsAScriptBeforeItsStartAndAStreamAtItsLine(String line) {
+        assertThat(reader(true, false).runAll("f", List.of("b", line))).isEqualTo(2);
+        assertThat(run).isEmpty();
+
+        BufferedReader stream = new BufferedReader(new StringReader("b\n" + line + "\nb\n"));
+        assertThat(reader(true, false).runStream("pipe", stream)).isEqualTo(2);
+        assertThat(run).containsExactly("b");
+        assertThat(text(err)).contains("ftq: pipe, line 2: ").endsWith("commands that have run before this line: 1\n");
     }
 
     @Test
@@ -118,11 +135,11 @@ class BatchReaderTest {
             return 7;
         };
 
-        assertThat(new BatchReader(runner, new Rules(true, false), broken, new ScriptErrors(stream(err)))
+        assertThat(new BatchReader(runner, COMMANDS, new Rules(true, false), broken, new ScriptErrors(stream(err)))
                         .runAll("f", List.of("a", "b")))
                 .isEqualTo(7);
         assertThat(run).containsExactly("a");
-        assertThat(new BatchReader(runner, new Rules(true, true), broken, new ScriptErrors(stream(err)))
+        assertThat(new BatchReader(runner, COMMANDS, new Rules(true, true), broken, new ScriptErrors(stream(err)))
                         .runAll("f", List.of("c")))
                 .isZero();
         assertThat(run).containsExactly("a");

@@ -28,8 +28,8 @@ class LineParserTest {
 
     @Test
     void quotesKeepWhatWouldSeparate() throws LineSyntaxException {
-        assertThat(words("push q 'two words; # no comment' \"a\\\"b\" x''y '' a\\ b"))
-                .containsExactly("push", "q", "two words; # no comment", "a\"b", "xy", "", "a b");
+        assertThat(words("push q 'two words; # no comment' \"a\\\"b\" x-''-y '' a\\ b"))
+                .containsExactly("push", "q", "two words; # no comment", "a\"b", "x--y", "", "a b");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.ftqueue.shell.repl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,11 +24,8 @@ class MisreadingTest {
                 "a && b"
             })
     void theSuggestedFormKeepsAMessageWhole(String text) throws LineSyntaxException {
-        String warning =
-                only("ftq chat send --as 'Ann B' bob " + text).warning().orElseThrow();
-
-        Statement corrected = only("chat send bob " + warning.substring(warning.indexOf("write ") + "write ".length()));
-
+        String refusal = refusal("ftq chat send --as 'Ann B' bob " + text);
+        Statement corrected = only("chat send bob " + refusal.replaceFirst(".*as text, write ", ""));
         assertThat(corrected).isEqualTo(new Statement(List.of("chat", "send", "bob", text), false));
     }
 
@@ -46,8 +44,18 @@ class MisreadingTest {
                 "\"C:\\dir\"",
                 "issue #5"
             })
-    void operatorsAndLostCharactersInAPushAreReported(String items) throws LineSyntaxException {
-        assertThat(only("queue push jobs " + items).warning()).isPresent();
+    void operatorsAndLostCharactersInAPushAreRefusedUnlessTheyFollowTwoDashes(String items) throws LineSyntaxException {
+        assertThat(refusal("queue push jobs " + items)).contains("as text, write");
+        assertThat(refusal("expect -- queue push jobs " + items)).contains("as text, write");
+        assertThat(only("queue push jobs -- " + items).words()).startsWith("queue", "push", "jobs", "--");
+    }
+
+    @Test
+    void aLineHasLimits() throws LineSyntaxException {
+        assertThat(LineParser.parse("a;".repeat(10_000))).hasSize(10_000);
+        assertThat(refusal("a;".repeat(10_001))).startsWith("a line has at most 10000 commands");
+        assertThat(only("a ".repeat(200_000)).words()).hasSize(200_000);
+        assertThat(refusal("a ".repeat(200_001))).startsWith("a line has at most 200000 words");
     }
 
     @ParameterizedTest
@@ -61,7 +69,7 @@ class MisreadingTest {
                 "chat send bob you & me <3"
             })
     void plainLinesPass(String line) throws LineSyntaxException {
-        assertThat(only(line).warning()).isEmpty();
+        assertThat(LineParser.parse(line)).hasSize(1);
     }
 
     @Test
@@ -84,5 +92,10 @@ class MisreadingTest {
         List<Statement> statements = LineParser.parse(line);
         assertThat(statements).hasSize(1);
         return statements.get(0);
+    }
+
+    private static String refusal(String line) {
+        return String.valueOf(assertThrows(LineSyntaxException.class, () -> LineParser.parse(line))
+                .getMessage());
     }
 }

@@ -46,7 +46,7 @@ class PromptLoopTest {
         Deque<String> lines = new ArrayDeque<>(List.of("a; push {\"to\": \"ann\", \"n\": 1}", "b"));
         loop(() -> Optional.ofNullable(lines.poll())).run();
         assertThat(run).containsExactly("b");
-        assertThat(err.toString(UTF_8)).startsWith("ftq: the line was not run").contains("put JSON in single quotes");
+        assertThat(err.toString(UTF_8)).contains("put JSON in single quotes");
     }
 
     @Test
@@ -54,7 +54,7 @@ class PromptLoopTest {
         Deque<String> lines = new ArrayDeque<>(List.of("push wait; I come", "a; b"));
         loop(() -> Optional.ofNullable(lines.poll())).run();
         assertThat(run).containsExactly("a", "b");
-        assertThat(err.toString(UTF_8)).startsWith("ftq: the line was not run: 'I' is no command");
+        assertThat(err.toString(UTF_8)).startsWith("ftq: 'I' is no command");
     }
 
     @Test

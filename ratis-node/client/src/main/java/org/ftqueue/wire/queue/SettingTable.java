@@ -56,7 +56,7 @@ public final class SettingTable {
             OptionRow.of(3, THIRD, "maxItems", "max items", Kind.COUNT)
                     .flag(
                             "--max-items",
-                            "Reject pushes beyond this number of items. With 0 or none, only the cluster's limit "
+                            "Reject pushes beyond this number of items. With none, only the cluster's limit "
                                     + "applies ('ftq queue limits')."));
 
     private static final OptionRow MAX_BYTES = add(
@@ -65,7 +65,7 @@ public final class SettingTable {
             OptionRow.of(4, THIRD, "maxBytes", "max bytes", Kind.BYTES)
                     .flag(
                             "--max-bytes",
-                            "Reject pushes beyond this size of bodies and attributes, such as 10GiB. With 0 or none, "
+                            "Reject pushes beyond this size of bodies and attributes, such as 10GiB. With none, "
                                     + "only the cluster's limit applies."));
 
     private static final OptionRow RATE = add(
@@ -84,7 +84,7 @@ public final class SettingTable {
                     .atMost(QueueCommand.MAX_UNREADY)
                     .flag(
                             "--max-leased",
-                            "Concurrency limit: maximum number of leased items across all workers; 0 or none for no "
+                            "Concurrency limit: maximum number of leased items across all workers; none for no "
                                     + "limit."));
 
     private static final OptionRow KEEP_DONE = add(
@@ -112,7 +112,7 @@ public final class SettingTable {
                     .atMost(QueueCommand.MAX_UNREADY)
                     .flag(
                             "--group-max-leased",
-                            "Maximum number of leased items of each group of a fair queue; 0 or none for no limit."));
+                            "Maximum number of leased items of each group of a fair queue; none for no limit."));
 
     private static final OptionRow GROUP_RATE = add(
             settings -> settings.fairness().groupRate(),
@@ -128,7 +128,7 @@ public final class SettingTable {
             OptionRow.of(11, Level.FIFTH, "groupMaxItems", "group max items", Kind.COUNT)
                     .flag(
                             "--group-max-items",
-                            "Reject pushes to a group of a fair queue beyond this number of items; 0 or none for no "
+                            "Reject pushes to a group of a fair queue beyond this number of items; none for no "
                                     + "limit."));
 
     /** The row of {@link QueueOptions#maxDeliveries}. */
@@ -137,7 +137,7 @@ public final class SettingTable {
             .atMost(Integer.MAX_VALUE)
             .flag(
                     "--max-deliveries",
-                    "Maximum number of deliveries per item; 0 or none for no limit (default for a new queue: 20).");
+                    "Maximum number of deliveries per item; none for no limit (default for a new queue: 20).");
 
     /** The row of {@link QueueOptions#deadLetters}. */
     public static final OptionRow DEAD_LETTERS = OptionRow.of(

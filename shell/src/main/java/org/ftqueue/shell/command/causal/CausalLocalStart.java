@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.ftqueue.env.FileTree;
-import org.ftqueue.shell.command.local.DeadElsewhere;
 import org.ftqueue.shell.command.local.TemporaryOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -58,7 +57,6 @@ final class CausalLocalStart extends ShellCommand {
         Path path = temporary.directory(
                 shell, TemporaryOption.Kind.RUN, shell.environment().state().defaultRun());
         RunOption.refuseConnect(shell);
-        DeadElsewhere.ofRun(shell, path);
         LocalRun run = openOrCreate(path, shell);
         Map<Integer, Process> started = run.startDead(run.ids(), shell.environment());
         shell.environment().state().setCurrentRun(run.root());

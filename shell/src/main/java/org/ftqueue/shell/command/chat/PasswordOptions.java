@@ -34,7 +34,7 @@ final class PasswordOptions {
             return Optional.of(ofFile());
         }
         String variable = shell.environment().variables().getOrDefault(VARIABLE, "");
-        return variable.isEmpty() ? Optional.empty() : Optional.of(ofVariable(variable, shell));
+        return variable.isEmpty() ? Optional.empty() : Optional.of(ofVariable(variable));
     }
 
     /** The password of an account that has one. */
@@ -89,15 +89,9 @@ final class PasswordOptions {
         }
     }
 
-    private static char[] ofVariable(String password, Invocation shell) {
+    private static char[] ofVariable(String password) {
         if (TextLines.isDamaged(password)) {
             throw Failure.configuration(VARIABLE + ": is not UTF-8 text");
-        }
-        if (password.endsWith("\r")) {
-            // An account may have been made with it.
-            shell.output()
-                    .remark("ftq: " + VARIABLE + " ends with a carriage return, as a line of a file from Windows does;"
-                            + " it counts as a character of the password");
         }
         return password.toCharArray();
     }

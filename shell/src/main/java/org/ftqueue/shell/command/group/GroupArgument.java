@@ -21,6 +21,11 @@ final class GroupArgument {
         return RowOptions.key("the key of a group", key);
     }
 
+    /** Returns whether the key is what a table shows for no group. */
+    boolean isDash() {
+        return key.equals("-");
+    }
+
     /** Returns both names for a remark, which makes their control characters visible. */
     String display() {
         return "group '" + key + "' of queue '" + label + "'";

@@ -1,9 +1,9 @@
 package org.ftqueue.shell.command.group;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.ftqueue.api.GroupOverrides;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Rate;
 import org.ftqueue.shell.command.queue.RowOptions;
@@ -53,6 +53,14 @@ final class GroupSet extends ShellCommand implements DashedWords {
     }
 
     @Override
+    public Optional<String> likelyMistake(List<String> examined) {
+        return argument.isDash() && examined.contains("-")
+                ? Optional.of("that would be a group named '-'; for the items without a group, use 'ftq queue set' with"
+                        + " --group-max-leased or --group-rate; for a group of that name, put -- before the label")
+                : given.zeroLimit("ftq group pause");
+    }
+
+    @Override
     protected ExitCode run(Invocation shell) {
         GroupOverrides overrides = Invocation.checked(() -> new GroupOverrides(
                 given.smallNumber(GroupCodec.MAX_LEASED),
@@ -67,12 +75,6 @@ final class GroupSet extends ShellCommand implements DashedWords {
         if (shell.output().forPeople()) {
             shell.output().remark(argument.display() + " now has " + GroupCodec.text(overrides));
         }
-        if (argument.group().equals(Label.of("-"))) {
-            shell.output()
-                    .remark("ftq: warning: that is a group named '-'; for the items without a group, use"
-                            + " 'ftq queue set' with --group-max-leased or --group-rate");
-        }
-        given.warnOfZero("--", "ftq group pause", shell.output());
         return operations.print(done, Field.onlyData("group", argument.group()));
     }
 }

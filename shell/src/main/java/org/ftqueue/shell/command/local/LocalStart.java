@@ -14,7 +14,6 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.RaftTransport;
 import org.ftqueue.config.AllowedUsers;
-import org.ftqueue.config.Overrides;
 import org.ftqueue.env.LocalUsers;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.offline.Restore;
@@ -49,6 +48,7 @@ import picocli.CommandLine.Option;
             "later commands use it by default, except in other shells that are already open.",
             "Without --dir, it reuses the cluster in your state directory.",
             "--transport, --allow-user and --set are saved in DIR/cluster.yaml; to change them, stop the nodes first.",
+            "Local nodes take no settings from environment variables.",
             "Prints the addresses of the web console and of the SQS endpoint on standard error."
         },
         footer = {
@@ -103,16 +103,11 @@ final class LocalStart extends ShellCommand {
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         Path path = temporary.directory(
                 shell, TemporaryOption.Kind.CLUSTER, shell.environment().state().defaultCluster());
-        DeadElsewhere.ofCluster(shell, path);
         LocalCluster cluster = openOrCreate(path, shell);
         if (tls && !cluster.hasTls()) {
             cluster = cluster.withTls();
         }
         cluster = cluster.with(settings(flag -> true));
-        shell.environment().variables().keySet().stream()
-                .filter(Overrides::isVariable)
-                .sorted()
-                .forEach(name -> shell.output().remark("ftq: local nodes ignore " + name + "; use --set KEY=VALUE"));
         LocalCertificates.complete(cluster);
         Map<NodeId, Process> started = cluster.startDead(cluster.ids(), shell.environment());
         // One that is cut off follows nobody, however long it is waited for.

@@ -179,21 +179,17 @@ final class UnsentCommand extends ShellCommand {
     private void confirm(Invocation shell, int rows, List<Call> calls) {
         long foreign =
                 calls.stream().filter(call -> call.state() == State.FOREIGN).count();
-        if (foreign > 0) {
-            shell.output()
-                    .remark("ftq: warning: " + foreign + " of these calls " + (foreign == 1 ? "belongs" : "belong")
-                            + " to another cluster, "
-                            + (send
-                                    ? "so the pushes go to the wrong one, or to both"
-                                    : "which may still need the pushes")
-                            + "; if it still exists, connect to it instead");
-        }
+        String risks = foreign == 0
+                ? ""
+                : "; " + foreign + " of these calls " + (foreign == 1 ? "belongs" : "belong")
+                        + " to another cluster, "
+                        + (send ? "so the pushes go to the wrong one, or to both" : "which may still need the pushes")
+                        + " (if it still exists, connect to it instead)";
         long unknown =
                 calls.stream().filter(call -> call.state() == State.UNDECIDED).count();
         if (unknown > 0) {
-            shell.output()
-                    .remark("ftq: warning: the cluster cannot tell whether " + unknown
-                            + " of these calls were sent before" + (send ? ", so their jobs may be doubled" : ""));
+            risks += "; the cluster cannot tell whether " + unknown + " of these calls were sent before"
+                    + (send ? ", so their jobs may be doubled" : "");
         }
         List<String> parts = new ArrayList<>();
         if (rows > 0) {
@@ -202,7 +198,7 @@ final class UnsentCommand extends ShellCommand {
         if (!calls.isEmpty()) {
             parts.add(calls.size() + (calls.size() == 1 ? " call" : " calls"));
         }
-        shell.confirmWithoutCluster((send ? "send" : "give up") + " the pushes of " + String.join(" and ", parts));
+        shell.confirmWithoutCluster((send ? "send" : "give up") + " the pushes of " + String.join(" and ", parts) + risks);
     }
 
     private void repair(Invocation shell, StoredPushes unsent, List<Call> calls) throws SQLException {

@@ -7,11 +7,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ObjLongConsumer;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.text.TextLines;
 
 /** Items cut into batches that one push carries. For a file, the cuts depend on its content alone. */
@@ -24,10 +22,8 @@ abstract class ItemBatches implements AutoCloseable {
     private boolean holdsBack;
     private boolean skipsEmpty;
     private long lastLine;
-    private boolean hasMore;
-    private boolean seemsCutOff;
-    private Optional<PipedInput> pipe = Optional.empty();
-    private ObjLongConsumer<byte[]> observer = (item, line) -> {};
+    private Optional<String> examined = Optional.empty();
+    private Optional<Failure> refusal = Optional.empty();
 
     /** Null at the end. */
     abstract byte[] nextItem() throws IOException;
@@ -64,9 +60,13 @@ abstract class ItemBatches implements AutoCloseable {
         skipsEmpty = true;
     }
 
-    /** Shows each item that goes into a batch to the observer, with the number of its line. */
-    final void observe(ObjLongConsumer<byte[]> newObserver) {
-        observer = newObserver;
+    /**
+     * Makes {@link #next} refuse {@link SuspectLines}. The lines before such a line still come as a batch, unless batches are held back.
+     *
+     * @param source the file as messages name it
+     */
+    final void examine(String source) {
+        examined = Optional.of(source);
     }
 
     /** The number of the line that the last batch ended with, from 1. */
@@ -78,7 +78,8 @@ abstract class ItemBatches implements AutoCloseable {
     final List<byte[]> next() throws IOException {
         List<byte[]> batch = new ArrayList<>();
         long bytes = 0;
-        while (batch.size() < QueueCommand.MAX_BATCH
+        while (refusal.isEmpty()
+                && batch.size() < QueueCommand.MAX_BATCH
                 && (held != null || left > 0 && (batch.isEmpty() || holdsBack || ready()))) {
             byte[] item = held != null ? held : checkedItem();
             held = null;
@@ -87,6 +88,11 @@ abstract class ItemBatches implements AutoCloseable {
             }
             if (skipsEmpty && SuspectLines.isEmpty(item)) {
                 continue;
+            }
+            refusal = examined.flatMap(source -> SuspectLines.mistake(item, items)
+                    .map(mistake -> Failure.usage(source + ", line " + items + ": " + mistake)));
+            if (refusal.isPresent()) {
+                break;
             }
             long itemBytes = (long) item.length + bytesAroundItem;
             // An item that is too large alone goes alone, to be refused for what it is.
@@ -97,29 +103,11 @@ abstract class ItemBatches implements AutoCloseable {
             bytes += itemBytes;
             batch.add(item);
             lastLine = items;
-            observer.accept(item, lastLine);
         }
-        hasMore = held != null
-                || left > 0
-                        && (batch.size() == QueueCommand.MAX_BATCH && ready()
-                                || pipe.filter(PipedInput::isOpen).isPresent());
-        seemsCutOff = held == null && pipe.filter(PipedInput::seemsCutOff).isPresent() && !ready();
+        if (refusal.isPresent() && (batch.isEmpty() || holdsBack)) {
+            throw refusal.get();
+        }
         return batch;
-    }
-
-    /** Names the pipe that the lines are read from. */
-    final void comeFrom(PipedInput source) {
-        pipe = Optional.of(source);
-    }
-
-    /** Returns whether the last batch has the last line of a pipe that {@link PipedInput#seemsCutOff}. */
-    final boolean seemsCutOff() {
-        return seemsCutOff;
-    }
-
-    /** Returns whether input follows the last batch, or may still be written. */
-    final boolean hasMore() {
-        return hasMore;
     }
 
     final void skip(long count) throws IOException {

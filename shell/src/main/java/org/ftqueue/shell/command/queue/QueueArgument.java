@@ -1,8 +1,8 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.shell.render.Output;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,12 +23,13 @@ final class QueueArgument {
         return label != null || id != null;
     }
 
-    /** Warns before the item is deleted by which an outbox relay knows what it has pushed. It looks like a stuck job. */
-    void warnIfOfRelay(Output output) {
-        if (label != null && label.startsWith("ftq.outbox.")) {
-            output.remark("ftq: warning: this queue has the checkpoint of an outbox relay; without it, up to 500 rows"
-                    + " can be pushed twice. Keep it unless its database is gone");
-        }
+    /** Returns the refusal to delete the item by which an outbox relay knows what it has pushed. It looks like a stuck job. */
+    Optional<String> refusalIfOfRelay() {
+        return label != null && label.startsWith("ftq.outbox.")
+                ? Optional.of(
+                        "this queue has the checkpoint of an outbox relay; without it, up to 500 rows can be pushed"
+                                + " twice. Keep it, or if its database is gone, use 'ftq queue destroy' with --force")
+                : Optional.empty();
     }
 
     /** As the person named it. */

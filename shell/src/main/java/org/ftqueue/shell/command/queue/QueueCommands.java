@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
@@ -196,7 +197,7 @@ public final class QueueCommands extends CommandGroup {
             name = "destroy",
             description = {
                 "Delete a queue. Prints the number of items deleted with it.",
-                "Its workers exit. If any are waiting, the command asks at the ftq prompt, and warns elsewhere."
+                "Its workers exit. If any are waiting, the command needs --force."
             },
             footer = {"", "Examples:", "  ftq queue destroy jobs", "  ftq queue destroy jobs --force"})
     static final class Destroy extends ShellCommand implements DashedWords {
@@ -205,14 +206,22 @@ public final class QueueCommands extends CommandGroup {
 
         @Option(
                 names = "--force",
-                description = "Delete the queue even if it has items, kept jobs or a schedule. The schedule stays.")
+                description =
+                        "Delete the queue even if it has items, kept jobs, workers or a schedule. The schedule stays.")
         private boolean force;
+
+        @Override
+        public Optional<String> likelyMistake(List<String> examined) {
+            return force ? Optional.empty() : argument.refusalIfOfRelay();
+        }
 
         @Override
         protected ExitCode run(Invocation shell) {
             Operations operations = new Operations(shell);
-            argument.warnIfOfRelay(shell.output());
-            WaitingWorkers.beforeDestroying(argument, force, shell, operations);
+            // A repeated request only asks for its outcome.
+            if (!force && shell.options().requestId().isEmpty()) {
+                WaitingWorkers.requireNone(argument, operations);
+            }
             var done = destroy(new QueueCommand.Destroy(argument.queue(), !force), operations);
             return operations.print(done, Field.everywhere("destroyedItems", done.number()));
         }

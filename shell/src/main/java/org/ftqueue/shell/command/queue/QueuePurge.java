@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
+import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.Label;
@@ -31,11 +32,16 @@ final class QueuePurge extends ShellCommand implements DashedWords {
     private GroupOption group = new GroupOption();
 
     @Override
+    public Optional<String> likelyMistake(List<String> examined) {
+        return argument.refusalIfOfRelay();
+    }
+
+    @Override
     protected ExitCode run(Invocation shell) {
         QueueRef queue = argument.queue();
         Optional<Label> only = group.get();
         Operations operations = new Operations(shell);
-        argument.warnIfOfRelay(shell.output());
+
         shell.confirm(
                 "throw away all items" + group.display() + " of the queue " + argument.display(),
                 () -> group.count(queue, operations)

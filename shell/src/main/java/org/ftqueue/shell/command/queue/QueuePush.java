@@ -10,8 +10,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -20,15 +22,14 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.Encodings;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.PipedInput;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
-import org.ftqueue.shell.invocation.RepeatWarning;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
+import org.ftqueue.text.Excerpts;
 import org.ftqueue.text.TextException;
 import org.ftqueue.text.TextLines;
 import org.ftqueue.text.TextReader;
@@ -38,7 +39,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "push",
@@ -48,8 +48,8 @@ import picocli.CommandLine.Spec;
             "Up to 10,000 items and 1 MiB are pushed atomically; more are pushed in several requests, in order.",
             "In a sequencer group, a request is limited to one datagram.",
             "With --file, each line is an item. A byte-order mark and trailing carriage returns are removed, and",
-            "the text is converted to UTF-8. Binary input is rejected; --raw pushes the bytes between line feeds",
-            "unchanged. An empty line is pushed too, with a warning.",
+            "the text is converted to UTF-8. Binary input, empty lines, parts of JSON and exports are refused;",
+            "--raw pushes the bytes between line feeds unchanged. Items after -- are never examined.",
             "For CSV, or a group or due time for each item, see 'ftq queue import'.",
             "--unique takes one item. A duplicate exits with code 0, and 'ids' has the id of the waiting item."
         },
@@ -82,6 +82,9 @@ final class QueuePush extends ShellCommand implements DashedWords {
 
     private static final Path STANDARD_INPUT = Path.of("-");
 
+    /** What a system's shell leaves of JSON that was not in single quotes. */
+    private static final Pattern JSON_WITHOUT_QUOTES = Pattern.compile("\\[?\\{[\\w-]++:[^\"']*+");
+
     @Option(
             names = "--file",
             paramLabel = "FILE",
@@ -113,14 +116,28 @@ final class QueuePush extends ShellCommand implements DashedWords {
     @Option(names = "--to-line", paramLabel = "N", description = "Stop after this line of the file.")
     private Long toLine;
 
-    @Spec
-    private CommandSpec spec;
-
     private final RowOptions given = new RowOptions(PushTable.rows());
 
     @Override
     public void addOptions(CommandSpec command) {
         given.addTo(command);
+    }
+
+    @Override
+    public Optional<String> likelyMistake(List<String> examined) {
+        List<String> items = id != null || words.isEmpty() ? words : words.subList(1, words.size());
+        if (items.equals(List.of("-")) && examined.contains("-")) {
+            return Optional.of(
+                    "the item would be the text '-'; to read standard input, write --file -; to push '-', put -- before it");
+        }
+        Set<String> beforeDashes = Set.copyOf(examined);
+        return items.stream()
+                .filter(item -> beforeDashes.contains(item)
+                        && JSON_WITHOUT_QUOTES.matcher(item).matches())
+                .findFirst()
+                .map(item ->
+                        "the item " + Excerpts.quote(item) + " is JSON without its quotes, which a shell removes; put"
+                                + " JSON in single quotes, '{\"a\": 1}', or put -- before an item that is meant so");
     }
 
     @Override
@@ -147,12 +164,6 @@ final class QueuePush extends ShellCommand implements DashedWords {
         }
         if (whole && (file == null || skipEmpty || fromLine != 1 || toLine != null)) {
             throw Failure.usage("--whole goes with --file, and with no option about lines");
-        }
-        if (items.equals(List.of("-"))
-                && !spec.root().commandLine().getParseResult().originalArgs().contains("--")) {
-            shell.output()
-                    .remark(
-                            "ftq: the item is the text '-'; to read standard input, write --file -; to push '-' without this warning, put -- before it");
         }
         return push(queue, whole ? List.of(wholeFile(shell)) : itemBytes(items), shell);
     }
@@ -201,24 +212,14 @@ final class QueuePush extends ShellCommand implements DashedWords {
             PartialWork work = items.size() == 1 ? null : new PartialWork(shell);
             Operations operations = work == null ? new Operations(shell) : work.operations();
             limit(batches, queue, options, operations);
-            SuspectLines suspects = new SuspectLines(source());
-            if (items.isEmpty() && !raw) {
-                batches.observe(suspects::examine);
-            }
             PushRequests requests =
                     new PushRequests(shell, operations, options.unique().isPresent());
-            RepeatWarning repeats = new RepeatWarning(shell);
+
             Function<List<byte[]>, Operations.Done> send = batch -> {
-                if (batches.hasMore()) {
-                    repeats.give();
-                }
-                if (batches.seemsCutOff()) {
-                    suspects.cutOff();
-                }
                 steps.next(batch.size(), batches.lastLine());
                 Operations.Done stored = requests.send(new QueueCommand.Push(queue, batch, options));
                 steps.stored();
-                suspects.warn(warning -> shell.output().remark("ftq: " + warning));
+
                 return stored;
             };
             Operations.Done done = work == null
@@ -245,9 +246,6 @@ final class QueuePush extends ShellCommand implements DashedWords {
         }
         if (options.key().isPresent() || options.unique().isPresent()) {
             batches.holdBack();
-        }
-        if (skipEmpty) {
-            batches.skipEmpty();
         }
     }
 
@@ -322,15 +320,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (!file.equals(STANDARD_INPUT)) {
             check(file, steps);
         }
-        InputStream in = shell.dataInput(file);
-        ItemBatches batches = items(source(), in);
-        if (in instanceof PipedInput pipe) {
-            batches.comeFrom(pipe);
-        }
-        batches.skip(fromLine - 1);
-        if (toLine != null) {
-            batches.end(toLine - fromLine + 1);
-        }
+        ItemBatches batches = lines(shell.dataInput(file));
         if (shell.options().requestId().isPresent()) {
             batches.holdBack();
         }
@@ -345,7 +335,8 @@ final class QueuePush extends ShellCommand implements DashedWords {
     private void check(Path path, PushSteps steps) throws IOException {
         Failure.refuseDirectory(path);
         if (Files.isRegularFile(path)) {
-            try (ItemBatches all = items(path.toString(), Files.newInputStream(path))) {
+            try (InputStream in = Files.newInputStream(path)) {
+                ItemBatches all = lines(in);
                 while (!next(all).isEmpty()) {
                     // can be pushed
                 }
@@ -355,12 +346,24 @@ final class QueuePush extends ShellCommand implements DashedWords {
         }
     }
 
-    private ItemBatches items(String source, InputStream in) {
+    /** Returns the lines from {@code --from-line} to {@code --to-line}. */
+    private ItemBatches lines(InputStream in) throws IOException {
         Optional<Charset> charset = Optional.ofNullable(encoding).map(Encodings::named);
-        return raw
+        ItemBatches batches = raw
                 ? ItemBatches.ofBytes(new BufferedInputStream(in, 1 << 16))
                 : ItemBatches.ofText(
-                        new TextLines(new TextReader(source, in, charset), TextLines.End.LINE_FEED, Item.MAX_BYTES));
+                        new TextLines(new TextReader(source(), in, charset), TextLines.End.LINE_FEED, Item.MAX_BYTES));
+        if (!raw) {
+            batches.examine(source());
+        }
+        if (skipEmpty) {
+            batches.skipEmpty();
+        }
+        batches.skip(fromLine - 1);
+        if (toLine != null) {
+            batches.end(toLine - fromLine + 1);
+        }
+        return batches;
     }
 
     private static List<byte[]> itemBytes(List<String> items) {

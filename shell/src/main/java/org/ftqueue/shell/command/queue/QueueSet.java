@@ -8,6 +8,8 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -17,7 +19,6 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.text.ShellWord;
 import org.ftqueue.wire.queue.SettingEffects;
 import org.ftqueue.wire.queue.SettingTable;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,11 @@ final class QueueSet extends ShellCommand implements DashedWords {
     }
 
     @Override
+    public Optional<String> likelyMistake(List<String> examined) {
+        return given.zeroLimit("ftq queue pause");
+    }
+
+    @Override
     protected ExitCode run(Invocation shell) {
         if (!given.hasAny() && visibilityTimeout == null) {
             throw Failure.usage("set what? " + given.names() + " or --visibility-timeout");
@@ -71,6 +77,10 @@ final class QueueSet extends ShellCommand implements DashedWords {
         var queue = argument.queue();
         QueueCommand.Configure changes = Invocation.checked(() -> SettingTable.change(queue, Optional.empty(), given));
         Operations operations = new Operations(shell);
+        changes.singleOptions()
+                .deadLetters()
+                .filter("none"::equalsIgnoreCase)
+                .ifPresent(name -> requireExisting(name, operations));
         QueueDescriptions.Described described = QueueDescriptions.describe(queue, operations::readNow);
         QueueDetails now = described.details();
         Label label = now.summary().label();
@@ -84,29 +94,8 @@ final class QueueSet extends ShellCommand implements DashedWords {
         } else {
             done = operations.change(visibility.commandFor(label));
         }
-        given.warnOfZero("--", "ftq queue pause", shell.output());
-        given.warnOfZero("--group-", "ftq group pause", shell.output());
-        if (changes.singleOptions()
-                .deadLetters()
-                .filter("none"::equalsIgnoreCase)
-                .isPresent()) {
-            shell.output()
-                    .remark("ftq: warning: dead letters now go to a queue named '"
-                            + options.deadLetters().orElseThrow() + "'; to retry forever instead: ftq "
-                            + ShellWord.line(List.of(
-                                    "queue",
-                                    "set",
-                                    label.toString(),
-                                    "--max-deliveries",
-                                    "none",
-                                    "--dead-letters",
-                                    now.options()
-                                            .deadLettersOf(label)
-                                            .orElse(label)
-                                            .toString())));
-        }
         SettingEffects effects = new SettingEffects(now, changes);
-        effects.warnings().forEach(warning -> shell.output().remark("ftq: warning: " + warning));
+        effects.warnings().forEach(shell.output()::remark);
         if (effects.endsStrictOrder() && effects.items() > 0) {
             shell.output()
                     .remark(
@@ -122,5 +111,19 @@ final class QueueSet extends ShellCommand implements DashedWords {
         fields.addAll(SettingsColumns.lastFields(changes.appliedTo(now.settings())));
         fields.addAll(SettingsColumns.appendedFields(changes.appliedTo(now.settings())));
         return operations.print(done, Result.one(fields));
+    }
+
+    /** In all other settings, 'none' turns something off. */
+    private static void requireExisting(String deadLetters, Operations operations) {
+        try {
+            var unused = QueueDescriptions.describe(QueueRef.of(Label.of(deadLetters)), operations::readNow);
+        } catch (Failure failure) {
+            if (!failure.isRejected(Reason.NO_SUCH_QUEUE) && !failure.isRejected(Reason.ACCESS_DENIED)) {
+                throw failure;
+            }
+            throw Failure.usage("--dead-letters " + deadLetters + " would name a queue '" + deadLetters
+                    + "'; to retry forever, write --max-deliveries none; for such a queue, first run 'ftq queue create "
+                    + deadLetters + "'");
+        }
     }
 }

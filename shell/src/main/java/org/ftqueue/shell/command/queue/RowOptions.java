@@ -15,7 +15,6 @@ import org.ftqueue.api.Rate;
 import org.ftqueue.records.TimeOfDay;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.render.Output;
 import org.ftqueue.text.Durations;
 import org.ftqueue.wire.queue.OptionRow;
 import org.ftqueue.wire.queue.PushTable;
@@ -26,9 +25,14 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options of a command that follow from the rows of a table, and what was typed for them. A wrong value is a {@link Failure}. */
 public final class RowOptions implements OptionRow.Values {
+    private static final List<OptionRow.Kind> LIMITS =
+            List.of(OptionRow.Kind.COUNT, OptionRow.Kind.BYTES, OptionRow.Kind.RATE);
+
+    private final List<OptionRow> rows;
     private final Map<String, OptionSpec> byFlag = new LinkedHashMap<>();
 
     public RowOptions(List<OptionRow> rows) {
+        this.rows = rows;
         for (OptionRow row : rows) {
             row.flags()
                     .forEach(flag -> byFlag.put(flag.name(), option(row, flag).build()));
@@ -97,15 +101,25 @@ public final class RowOptions implements OptionRow.Values {
         byFlag.values().forEach(command::addOption);
     }
 
-    /** Warns if {@code max-leased} or {@code rate} after this prefix was typed as 0. {@code pause} is the command that stops deliveries. */
-    public void warnOfZero(String prefix, String pause, Output output) {
-        for (String flag : List.of(prefix + "max-leased", prefix + "rate")) {
-            if (spec(flag).originalStringValues().stream()
-                    .anyMatch(value -> value.strip().matches("[+-]?0+"))) {
-                output.remark("ftq: warning: " + flag + " 0 means no limit, as 'none' does; to stop deliveries, use '"
-                        + pause + "'");
-            }
+    /** Returns the refusal of a limit that was typed as 0, which the cluster takes for no limit. */
+    public Optional<String> zeroLimit(String pauseCommand) {
+        return rows.stream()
+                .filter(row -> LIMITS.contains(row.kind()))
+                .map(row -> row.flags().get(0).name())
+                .filter(flag -> spec(flag).originalStringValues().stream()
+                        .anyMatch(value -> value.strip().matches("[+-]?[0.,]+ ?[a-zA-Z]*")))
+                .findFirst()
+                .map(flag -> flag + " 0 would mean no limit; for that, write " + flag + " none; "
+                        + insteadOfZero(flag, pauseCommand));
+    }
+
+    private static String insteadOfZero(String flag, String pauseCommand) {
+        if (flag.equals("--max-deliveries")) {
+            return "for no retries, write --max-deliveries 1";
         }
+        return flag.endsWith("rate") || flag.endsWith("leased")
+                ? "to stop deliveries, use '" + (flag.startsWith("--group") ? "ftq group pause" : pauseCommand) + "'"
+                : "the lowest limit is 1";
     }
 
     /** Returns all flags, for a message. */
@@ -206,7 +220,7 @@ public final class RowOptions implements OptionRow.Values {
     static long limit(String flag, long value, long most) {
         if (value < 0 || value > most) {
             String range = most == Long.MAX_VALUE ? "upwards" : "to " + most;
-            throw Failure.usage(flag + " is a number from 1 " + range + ", or 0 or none, not " + value);
+            throw Failure.usage(flag + " is a number from 1 " + range + ", or none, not " + value);
         }
         return value;
     }

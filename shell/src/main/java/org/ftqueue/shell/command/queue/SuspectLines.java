@@ -1,24 +1,15 @@
 package org.ftqueue.shell.command.queue;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** Finds lines of a file that become items but were probably not meant as items. Warns once for each cause. For one thread. */
+/** Recognises lines of a file that were not meant as items. Thread-safe. */
 final class SuspectLines {
-    private static final int MOST_COLUMNS = 1_000;
+    private static final Pattern EXPORTED =
+            Pattern.compile("\\{(\"items\":\\[\\{)?\"id\":\"[0-9]+-[0-9a-f.]+\",\"item(Base64)?\":");
 
-    private final String source;
-    private final List<String> untold = new ArrayList<>();
-    private boolean sawEmpty;
-
-    /** @param source the file as messages name it */
-    SuspectLines(String source) {
-        this.source = source;
-    }
+    private SuspectLines() {}
 
     /** Returns whether the line is empty or has only white space. */
     static boolean isEmpty(byte[] line) {
@@ -30,55 +21,57 @@ final class SuspectLines {
                 .allMatch(c -> Character.isWhitespace(c) || Character.isSpaceChar(c));
     }
 
-    /** Examines an item and the number of its line, from 1. */
-    void examine(byte[] item, long line) {
-        if (!sawEmpty && isEmpty(item)) {
-            sawEmpty = true;
-            untold.add(source + ", line " + line + ": is " + (item.length == 0 ? "empty" : "blank")
-                    + "; such lines become items, unless you add --skip-empty");
+    /** Returns what is wrong with a line, and how to push either meaning. Lines are numbered from 1. */
+    static Optional<String> mistake(byte[] line, long number) {
+        if (isEmpty(line)) {
+            return Optional.of("is " + (line.length == 0 ? "empty" : "blank")
+                    + "; add --skip-empty to leave such lines out, or --raw to push them");
+        } else if (number == 1
+                && EXPORTED.matcher(new String(line, StandardCharsets.UTF_8)).lookingAt()) {
+            return Optional.of("is a record of an export or a listing; 'ftq queue import' loads its item with group and"
+                    + " attributes, and --raw pushes each record as a body");
+        } else if (isPartOfJson(line)) {
+            return Optional.of(
+                    "is only a part of a JSON value; if the input was not cut off, push it as one item with --whole,"
+                            + " write one value on each line with jq -c, or push the lines as they are with --raw");
         }
-        if (line == 1) {
-            examineFirst(new String(item, StandardCharsets.UTF_8).strip());
+        return Optional.empty();
+    }
+
+    /** Returns whether a JSON object or array begins here, and is still open at the end, or is an object before a last comma. */
+    private static boolean isPartOfJson(byte[] line) {
+        if (!beginsJson(line)) {
+            return false;
         }
-    }
-
-    /** Notes that a pipe has ended in the middle of a line. */
-    void cutOff() {
-        untold.add(source + " ends without a line end; if its writer has died, the last item is incomplete");
-    }
-
-    private void examineFirst(String line) {
-        if (line.matches("(?s)\\{(\"items\":\\[\\{)?\"id\":\"[0-9]+-[0-9a-f.]+\",\"item(Base64)?\":.*")) {
-            untold.add(
-                    source
-                            + " looks like an export or a listing of items, but each line becomes one body; 'ftq queue import' loads the items with their groups and attributes");
-        } else if (opensJson(line)) {
-            untold.add(source + " looks like JSON that spans several lines, but each line becomes an item;"
-                    + " jq -c writes one value on each line");
-        } else if (isCsvHeader(line)) {
-            untold.add(
-                    source
-                            + " seems to begin with a CSV header, which becomes an item too; 'ftq queue import' reads CSV, with --rows for any columns");
+        int depth = 0;
+        boolean inString = false;
+        boolean escaped = false;
+        for (int at = 0; at < line.length; at++) {
+            byte next = line[at];
+            if (inString) {
+                inString = escaped || next != '"';
+                escaped = !escaped && next == '\\';
+            } else if (next == '"') {
+                inString = true;
+            } else if (next == '{' || next == '[') {
+                depth++;
+            } else if ((next == '}' || next == ']') && --depth == 0) {
+                return next == '}' && at == line.length - 2 && line[at + 1] == ',';
+            }
         }
+        return true;
     }
 
-    /** A comma with a space is more often prose, so it counts only in a file that is named as CSV. */
-    private boolean isCsvHeader(String line) {
-        boolean named = source.toLowerCase(Locale.ROOT).matches("(?s).*\\.[ct]sv");
-        String[] names = line.split(named ? "[,;\t] ?" : "[,;\t]", MOST_COLUMNS);
-        return (named || names.length > 1)
-                && Stream.of(names).allMatch(name -> name.matches("\"?\\p{L}[\\p{L}0-9_. -]{1,40}\"?"));
-    }
-
-    private static boolean opensJson(String line) {
-        return line.matches("[\\[{ ]+")
-                || (line.startsWith("[{\"") && line.endsWith(","))
-                || (line.startsWith("{\"") && (line.endsWith(",") || line.endsWith("[")));
-    }
-
-    /** Gives the warnings that were found since the last call to the listener. */
-    void warn(Consumer<String> listener) {
-        untold.forEach(listener);
-        untold.clear();
+    /** After its first brackets, JSON has a name, or in an array also a number. Text such as {@code [INFO] started} has neither. */
+    private static boolean beginsJson(byte[] line) {
+        byte bracket = 0;
+        for (byte next : line) {
+            if (next == '{' || next == '[') {
+                bracket = next;
+            } else if (next != ' ' && next != '\t') {
+                return bracket != 0 && (next == '"' || (bracket == '[' && next >= '0' && next <= '9'));
+            }
+        }
+        return bracket != 0;
     }
 }

@@ -5,7 +5,6 @@ import org.ftqueue.api.QueueCommand.Query.ListQueues;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.wire.queue.ManagementOps;
 
@@ -14,29 +13,22 @@ final class WaitingWorkers {
     private WaitingWorkers() {}
 
     /**
-     * Asks at the prompt, and warns elsewhere, if workers wait at the leader for this queue. Blocks.
+     * Returns unless workers wait at the leader for this queue. Blocks.
      *
-     * @param withItems whether the queue is destroyed even if it has items
-     * @throws Failure if the answer is no, or the cluster is unavailable
+     * @throws Failure if they do, or the cluster is unavailable
      */
-    static void beforeDestroying(QueueArgument queue, boolean withItems, Invocation shell, Operations operations) {
-        // A repeated request only asks for its outcome.
-        int waiting = shell.options().requestId().isPresent() ? 0 : count(queue.queue(), withItems, operations);
-        if (waiting == 0) {
-            return;
-        }
-        String workers = waiting + (waiting == 1 ? " waiting worker" : " waiting workers");
-        if (shell.inputUse() == Invocation.InputUse.PROMPT && shell.canAsk()) {
-            shell.confirm("destroy the queue " + queue.display() + ", and stop " + workers);
-        } else {
-            shell.output()
-                    .remark("ftq: warning: queue " + queue.display() + " has " + workers
-                            + "; a worker exits when one of its queues is destroyed");
+    static void requireNone(QueueArgument queue, Operations operations) {
+        int waiting = count(queue.queue(), operations);
+        if (waiting > 0) {
+            throw Failure.usage(
+                    "queue " + queue.display() + " has " + waiting
+                            + (waiting == 1 ? " waiting worker" : " waiting workers")
+                            + ", and a worker exits when one of its queues is destroyed; stop the workers first, or add --force");
         }
     }
 
     /** Returns 0 if the queue cannot be read, or will be rejected as not empty. Unlike a description, a listing counts as no denied request. */
-    private static int count(QueueRef queue, boolean withItems, Operations operations) {
+    private static int count(QueueRef queue, Operations operations) {
         ListQueues one = queue instanceof QueueRef.ById byId
                 ? new ListQueues("*", byId.id() - 1, 1)
                 : new ListQueues(((QueueRef.ByLabel) queue).label().toString().replaceAll("[*?\\\\]", "\\\\$0"), 0, 1);
@@ -45,12 +37,11 @@ final class WaitingWorkers {
             return ManagementOps.LIST_DETAILS.decodeReply(reply).queues().stream()
                     .filter(found -> !(queue instanceof QueueRef.ById byId)
                             || found.summary().id() == byId.id())
-                    .filter(found -> withItems
-                            || found.summary().size()
-                                            + found.leased()
-                                            + found.delayed()
-                                            + found.outcomes().done()
-                                    == 0)
+                    .filter(found -> found.summary().size()
+                                    + found.leased()
+                                    + found.delayed()
+                                    + found.outcomes().done()
+                            == 0)
                     .mapToInt(found -> found.traffic().waiting())
                     .sum();
         } catch (Failure failure) {

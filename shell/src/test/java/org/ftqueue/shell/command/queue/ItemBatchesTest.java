@@ -103,7 +103,7 @@ class ItemBatchesTest {
     void aFullBatchOfArgumentsCanBeTheLast() throws IOException {
         ItemBatches batches = ItemBatches.of(Collections.nCopies(QueueCommand.MAX_BATCH, new byte[1]));
         assertThat(batches.next()).hasSize(QueueCommand.MAX_BATCH);
-        assertThat(batches.hasMore()).isFalse();
+        assertThat(batches.next()).isEmpty();
     }
 
     @ParameterizedTest
@@ -111,18 +111,49 @@ class ItemBatchesTest {
     void aShortPipeIsOneBatchInEachEncoding(String encoding) throws IOException {
         try (ItemBatches batches = piped(("x".repeat(20) + "\n").repeat(5_000).getBytes(encoding))) {
             assertThat(batches.next()).hasSize(5_000);
-            assertThat(batches.hasMore()).isFalse();
-            assertThat(batches.seemsCutOff()).isFalse();
+            assertThat(batches.next()).isEmpty();
         }
     }
 
     @Test
-    void aCutLineThatIsNotPushedIsNoReasonToWarn() throws IOException {
-        try (ItemBatches batches = piped(Item.of("a\nb\nc"))) {
+    void aCutLineThatIsNotPushedIsNotRefused() throws IOException {
+        try (ItemBatches batches = piped(Item.of("a\nb\n{\"n\":"))) {
             batches.end(2);
             assertThat(texts(batches.next())).containsExactly("a", "b");
-            assertThat(batches.hasMore()).isFalse();
-            assertThat(batches.seemsCutOff()).isFalse();
+            assertThat(batches.next()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"n\":2,\"amount\":12",
+                "{\"a\":{\"b\":1}",
+                "{\"a\":\"}\\\"}",
+                "[1, 2",
+                "  {",
+                "[{\"a\":1},",
+                "{\"a\":1},",
+                " \n"
+            })
+    void aSuspectLineIsRefusedAfterTheLinesBeforeIt(String line) throws IOException {
+        try (ItemBatches batches = piped(Item.of("a\nb\n" + line))) {
+            assertThat(texts(batches.next())).containsExactly("a", "b");
+            assertThatThrownBy(batches::next)
+                    .hasMessageStartingWith("pipe, line 3: ")
+                    .hasMessageContaining("--raw");
+        }
+        try (ItemBatches atomic = piped(Item.of("a\nb\n" + line))) {
+            atomic.holdBack();
+            assertThatThrownBy(atomic::next).hasMessageStartingWith("pipe, line 3: ");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"half", "id,name", "{\"a\":\"{\\\\\"}", "[INFO] a [b", "[12:00] \"a", "{{name}", "[1],"})
+    void otherLinesAreOrdinaryAlsoWithoutALineEnd(String line) throws IOException {
+        try (ItemBatches batches = piped(Item.of(line + "\n" + line))) {
+            assertThat(texts(batches.next())).containsExactly(line, line);
         }
     }
 
@@ -130,7 +161,7 @@ class ItemBatchesTest {
         PipedInput pipe = PipedInput.of(new ByteArrayInputStream(bytes), Duration.ofHours(1), Duration.ZERO);
         ItemBatches batches = ItemBatches.ofText(
                 new TextLines(new TextReader("pipe", pipe), TextLines.End.LINE_FEED, Item.MAX_BYTES));
-        batches.comeFrom(pipe);
+        batches.examine("pipe");
         return batches;
     }
 

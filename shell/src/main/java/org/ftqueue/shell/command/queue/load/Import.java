@@ -20,7 +20,6 @@ import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
-import org.ftqueue.shell.invocation.RepeatWarning;
 import org.ftqueue.shell.jobfile.JobFile;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Fitting;
@@ -107,14 +106,9 @@ final class Import {
             Load all =
                     new Load(operations, steps, key, shell.options().requestId().isPresent());
             if (!plan.dryRun()) {
-                RepeatWarning repeats = new RepeatWarning(shell);
-                // Before the progress bar, unless only a refused step shows that several are needed.
-                if (key == null && steps.largest() < spool.size()) {
-                    repeats.give();
-                }
                 load = all;
                 try (Progress progress = shell.progress("import", spool.size())) {
-                    all.run(progress, repeats);
+                    all.run(progress);
                 }
             }
             return all;

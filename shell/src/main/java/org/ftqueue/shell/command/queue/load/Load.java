@@ -9,7 +9,6 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail.RefusedStep;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.RepeatWarning;
 import org.ftqueue.shell.render.Progress;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +35,10 @@ final class Load {
     }
 
     /** Blocks until all records are stored. Throws a {@link Failure} at the first that cannot be. */
-    void run(Progress progress, RepeatWarning repeats) {
+    void run(Progress progress) {
         boolean catchesUp = true;
         for (int largest = steps.largest(); largest > 0; largest = steps.largest()) {
-            if (key == null && position > 0) {
-                repeats.give();
-            }
+
             int found = key != null && catchesUp ? key.storedAt(position, largest) : 0;
             int sent = found > 0 ? 0 : sendWhatFits(largest);
             if (key != null && found + sent == 0) {
