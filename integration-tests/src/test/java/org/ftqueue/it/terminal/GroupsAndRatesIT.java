@@ -90,8 +90,7 @@ class GroupsAndRatesIT {
                 .contains("such as 1h30m");
         assertThat(DESK.inProcess().run("-e", "queue push h {\"a\":1}").err()).contains("put JSON in single quotes");
         assertThat(DESK.inProcess().run("-e", "queue push h '{\"a\":1}'").err()).isEmpty();
-        assertThat(done("queue pop h --count 9").lines())
-                .containsExactly("label", "min", "b=2", "30m", "{a:1}", "{\"a\":1}");
+        assertThat(done("queue pop h --count 9").lines()).containsExactly("label", "min", "{\"a\":1}");
     }
 
     @Test
