@@ -142,6 +142,7 @@ final class CommandTree {
     CommandTree(FtqRoot root, Environment environment) {
         this.tree = new CommandLine(root);
         this.environment = environment;
+        FreshFields.keepIn(tree.getCommandSpec());
         configureAll();
     }
 
@@ -225,6 +226,7 @@ final class CommandTree {
             if (command.getCommandSpec().userObject() instanceof ShellCommand leaf) {
                 leaf.addOptions(command.getCommandSpec());
             }
+            FreshFields.keepIn(command.getCommandSpec());
             parent.addSubcommand(command);
         }
         Subcommands group = type.getAnnotation(Subcommands.class);
