@@ -110,10 +110,11 @@ final class BackupCreate extends ShellCommand {
     private Result rotate(StateSource state, Invocation shell) throws IOException, InterruptedException {
         BackupRotation rotation = new BackupRotation(file, keep);
         rotation.deleteAbandoned(Instant.now());
-        Path dated = rotation.file(state.node().cluster(), Instant.now());
-        Result written = write(state, dated, shell);
-        rotation.deleteOldest(dated);
-        return written;
+        try (BackupRotation.Claim dated = rotation.claim(state.node().cluster(), Instant.now())) {
+            Result written = write(state, dated.file(), shell);
+            rotation.deleteOldest(dated.file());
+            return written;
+        }
     }
 
     private static Result write(StateSource state, Path file, Invocation shell)

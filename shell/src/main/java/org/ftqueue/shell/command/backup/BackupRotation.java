@@ -1,7 +1,9 @@
 package org.ftqueue.shell.command.backup;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,14 +34,42 @@ record BackupRotation(Path directory, int keep) {
 
     private record Stored(Path file, long index) {}
 
-    /** Returns the file for a new backup. */
+    /** The exclusive right to write a file, until it is closed. An empty file beside it tells other processes. */
+    record Claim(Path file) implements Closeable {
+        private Path marker() {
+            return Path.of(file + ".claim.part");
+        }
+
+        @Override
+        public void close() throws IOException {
+            Files.deleteIfExists(marker());
+        }
+    }
+
+    /** Claims the file for a new backup. If another cluster of that name has this second, it takes the next free one. */
+    Claim claim(String cluster, Instant now) throws IOException {
+        for (Instant time = now; ; time = time.plusSeconds(1)) {
+            Claim claim = new Claim(file(cluster, time));
+            try {
+                Files.createFile(claim.marker()).toFile().deleteOnExit();
+            } catch (FileAlreadyExistsException taken) {
+                continue;
+            }
+            if (!Files.exists(claim.file())) {
+                return claim;
+            }
+            claim.close();
+        }
+    }
+
+    /** Returns the file of a backup at this time. */
     Path file(String cluster, Instant now) {
         return directory.resolve(cluster.replaceAll("[^\\w.-]", "_") + "-" + TIME.format(now) + ".ftqb");
     }
 
     /** Deletes the partial files of killed commands, which would fill the disk. */
     void deleteAbandoned(Instant now) throws IOException {
-        for (Path part : files(NAMES + ".part")) {
+        for (Path part : files(NAMES + "{,.claim}.part")) {
             if (Files.getLastModifiedTime(part).toInstant().plus(ABANDONED).isBefore(now)) {
                 Files.deleteIfExists(part);
             }

@@ -52,6 +52,18 @@ class BackupRotationTest {
     }
 
     @Test
+    void clustersOfOneNameGetFilesOfTheirOwnInOneSecond() throws Exception {
+        Path complete = backup(new UUID(2, 2), 1, 0);
+        try (BackupRotation.Claim writing = rotation().claim("office", NOW);
+                BackupRotation.Claim next = rotation().claim("office", NOW)) {
+            assertThat(writing.file()).hasFileName("office-20270104T090001Z.ftqb");
+            assertThat(next.file()).hasFileName("office-20270104T090002Z.ftqb");
+        }
+        assertThat(directory.toFile().list())
+                .containsExactly(complete.getFileName().toString());
+    }
+
+    @Test
     void aPartialFileIsDeletedOnceItIsNoLongerWritten() throws Exception {
         Path part = Files.createFile(Path.of(rotation().file("office", NOW) + ".part"));
         Files.setLastModifiedTime(part, FileTime.from(NOW));
