@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -17,26 +18,25 @@ public final class Nearest {
     private static final int LETTERS_A_MISTAKE = 3;
     private static final int SHORTEST_BEGINNING = 2;
 
-    /** What other queues and shells call it. */
-    private static final Map<String, String> OTHER_WORDS = Map.ofEntries(
-            Map.entry("peek", "top"),
-            Map.entry("head", "top"),
-            Map.entry("add", "push"),
-            Map.entry("put", "push"),
-            Map.entry("enqueue", "push"),
-            Map.entry("get", "pop"),
-            Map.entry("take", "pop"),
-            Map.entry("dequeue", "pop"),
-            Map.entry("length", "size"),
-            Map.entry("count", "size"),
-            Map.entry("ls", "list"),
-            Map.entry("stop", "cancel"),
-            Map.entry("abort", "cancel"),
-            Map.entry("requeue", "retry"),
-            Map.entry("redrive", "retry"),
-            Map.entry("unpause", "resume"),
-            Map.entry("rm", "destroy"),
-            Map.entry("clear", "purge"));
+    /** The commands and options that remove or settle jobs, or destroy something else. No mistyped word is taken for one. */
+    private static final Set<String> REMOVING = Set.of(
+            "pop",
+            "qPop",
+            "ack",
+            "release",
+            "reject",
+            "cancel",
+            "delete",
+            "purge",
+            "destroy",
+            "qDestroy",
+            "skip-lost",
+            "remove",
+            "--delete",
+            "--prune",
+            "--drop",
+            "--drop-expired",
+            "--force");
 
     /** What is no command, but something that people want in a shell. */
     private static final Map<String, String> OF_SHELLS = Map.of(
@@ -68,23 +68,24 @@ public final class Nearest {
             return Optional.of(OF_SHELLS.get(word));
         }
         List<String> meant = meant(parent, word);
+        String group = parent.getParent() == null
+                ? ""
+                : parent.getCommandSpec().qualifiedName().substring("ftq ".length());
+        List<String> usual = UsualWords.meant(group, word);
         boolean elsewhere = meant.stream().anyMatch(name -> name.endsWith(" " + word));
-        List<String> called = elsewhere ? List.of() : called(parent, OTHER_WORDS.get(word));
-        return question(called.isEmpty() ? meant : called);
-    }
-
-    /** Other words are about queues: at the root, {@code top} is something else. */
-    private static List<String> called(CommandLine parent, String word) {
-        if (word == null) {
-            return List.of();
+        if (usual.isEmpty() || meant.stream().anyMatch(word::equalsIgnoreCase) || (elsewhere && usual.size() == 1)) {
+            return question(meant);
         }
-        return parent.getParent() == null
-                ? List.of("queue " + word)
-                : parent.getSubcommands().keySet().stream().filter(word::equals).toList();
+        return question(usual.stream()
+                .map(name -> group.isEmpty()
+                        ? name
+                        : name.startsWith(group + " ") ? name.substring(group.length() + 1) : "ftq " + name)
+                .toList());
     }
 
     private static List<String> meant(CommandLine parent, String word) {
-        List<String> alike = nearest(word, parent.getSubcommands().keySet());
+        List<String> alike =
+                nearest(word, guessable(word, parent.getSubcommands().keySet()));
         if (!alike.isEmpty() && distance(word, alike.get(0)) == 0) {
             return alike;
         }
@@ -99,7 +100,7 @@ public final class Nearest {
                 .toList()
                 .forEach(meant::add);
         if (meant.isEmpty() && word.length() >= SHORTEST_BEGINNING) {
-            parent.getSubcommands().keySet().stream()
+            guessable(word, parent.getSubcommands().keySet()).stream()
                     .filter(name -> name.startsWith(word.toLowerCase(Locale.ROOT)))
                     .forEach(meant::add);
         }
@@ -115,7 +116,13 @@ public final class Nearest {
         String option = word.split("=", 2)[0];
         return Optional.ofNullable(OTHER_COMMANDS.get(command.getCommandSpec().qualifiedName() + " " + option))
                 .or(() -> UsualOptions.hint(option, names))
-                .or(() -> question(nearest(option, names)));
+                .or(() -> question(nearest(option, guessable(option, names))));
+    }
+
+    private static List<String> guessable(String word, Collection<String> names) {
+        return names.stream()
+                .filter(name -> !REMOVING.contains(name) || name.equalsIgnoreCase(word))
+                .toList();
     }
 
     /** Returns a question that names the other words which are spelled most alike; empty if none is near. */

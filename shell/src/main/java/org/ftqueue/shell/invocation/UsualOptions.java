@@ -41,7 +41,51 @@ final class UsualOptions {
             new Meaning(
                     List.of("--rate-limit", "--throttle"), List.of("--rate"), "use 'ftq queue set LABEL --rate 100/s'"),
             new Meaning(List.of("--countdown", "--delay-seconds"), List.of("--delay"), "use 'ftq queue push --delay'"),
-            new Meaning(List.of("--tenant"), List.of("--group"), "a tenant is a group; see 'ftq help group'"));
+            new Meaning(List.of("--tenant"), List.of("--group"), "a tenant is a group; see 'ftq help group'"),
+            new Meaning(List.of("--json", "-j"), List.of(), "did you mean '-o json'?"),
+            new Meaning(List.of("--csv"), List.of(), "did you mean '-o csv'?"),
+            new Meaning(List.of("--format", "--write-out", "--formatter"), List.of(), "did you mean '--output'?"),
+            new Meaning(
+                    List.of(
+                            "--server",
+                            "--host",
+                            "--port",
+                            "--url",
+                            "--endpoint",
+                            "--endpoints",
+                            "--endpoint-url",
+                            "-s"),
+                    List.of(),
+                    "did you mean '--connect HOST:PORT'?"),
+            new Meaning(
+                    List.of("--header", "-H", "--message-attributes"),
+                    List.of("--attr"),
+                    "use 'ftq queue push --attr NAME=VALUE'"),
+            new Meaning(List.of("--message-group-id"), List.of("--group"), "use 'ftq queue push --group KEY'"),
+            new Meaning(
+                    List.of("--message-deduplication-id", "--dedup"),
+                    List.of("--key"),
+                    "use 'ftq queue push --key KEY --for 5m'"),
+            new Meaning(
+                    List.of("--max-number-of-messages", "--batch-size"),
+                    List.of("--count"),
+                    "use 'ftq queue take --count N'"),
+            new Meaning(List.of("--wait-time-seconds", "--block"), List.of("--wait"), "use 'ftq queue take --wait'"),
+            new Meaning(
+                    List.of("--visibility-timeout", "--ack-wait"), List.of("--lease"), "use 'ftq queue take --lease'"),
+            new Meaning(
+                    List.of("--timezone", "--time-zone", "--tz"), List.of("--zone"), "use 'ftq schedule add --zone'"),
+            new Meaning(
+                    List.of(
+                            "--queue",
+                            "--queue-name",
+                            "--queue-url",
+                            "--body",
+                            "--message",
+                            "--message-body",
+                            "--payload"),
+                    List.of(),
+                    "the queue and its items are arguments, as in 'ftq queue push LABEL ITEM'"));
 
     private UsualOptions() {}
 
