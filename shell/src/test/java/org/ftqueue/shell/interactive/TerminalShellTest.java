@@ -115,6 +115,14 @@ class TerminalShellTest {
     }
 
     @Test
+    void theKeypadTypesItsCharactersAndOtherKeysTypeNothing() throws Exception {
+        type("sleep \033Oq\033Om\033Ou\033On\033Op\033OM");
+        type("echo two\033[1;3Done \033[1;5A\033[1;2B\033[5;5~\033[15~\033OP\033[1;5F!\rquit\r");
+        shell.join();
+        assertThat(ran).containsExactly(List.of("sleep", "1-5.0"), List.of("echo", "one", "two!"));
+    }
+
+    @Test
     void controlDLeaves() throws Exception {
         type(CONTROL_D);
         shell.join();
