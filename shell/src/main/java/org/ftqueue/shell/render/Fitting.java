@@ -68,7 +68,7 @@ public final class Fitting {
         return Excerpts.cut(text, width);
     }
 
-    private static int width(List<Fit> shown, int between) {
+    static int width(List<Fit> shown, int between) {
         return shown.stream().mapToInt(Fit::width).sum() + between * Math.max(0, shown.size() - 1);
     }
 

@@ -49,13 +49,23 @@ final class TableRenderer {
     }
 
     private static List<Fitting.Fit> fits(Result result, int[] shown, OptionalInt columns) {
-        List<Fitting.Wish> wishes = IntStream.of(shown)
-                .mapToObj(i -> new Fitting.Wish(
-                        width(result, i), result.columns().get(i).rank(), isCut(result, i)))
-                .toList();
         // A blank stands in front of the first column, and a table as wide as the terminal would make it wrap.
         int available = columns.isPresent() ? columns.getAsInt() - 2 : Integer.MAX_VALUE;
-        return Fitting.fit(wishes, available, BETWEEN).stream()
+        List<Fitting.Wish> wishes = new ArrayList<>();
+        List<Fitting.Wish> withWholeLabel = new ArrayList<>();
+        for (int i : shown) {
+            Column column = result.columns().get(i);
+            Fitting.Wish wish = new Fitting.Wish(width(result, i), column.rank(), isCut(result, i));
+            wishes.add(wish);
+            withWholeLabel.add(
+                    column.path().equals("label") ? new Fitting.Wish(wish.width(), wish.rank(), false) : wish);
+        }
+        // The next command needs the whole label, so other columns are left out first, if that is enough.
+        List<Fitting.Fit> fits = Fitting.fit(withWholeLabel, available, BETWEEN);
+        if (Fitting.width(fits, BETWEEN) > available) {
+            fits = Fitting.fit(wishes, available, BETWEEN);
+        }
+        return fits.stream()
                 .map(fit -> new Fitting.Fit(shown[fit.index()], fit.width()))
                 .toList();
     }

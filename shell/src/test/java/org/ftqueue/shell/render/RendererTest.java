@@ -189,4 +189,19 @@ class RendererTest {
         assertThat(printed(Format.CSV, none)).isEqualTo("id\r\n");
         assertThat(printed(Format.TABLE, none)).startsWith(" id\n");
     }
+
+    @Test
+    void aLabelIsCutOnlyIfLeavingOutOtherColumnsIsNotEnough() {
+        List<Column> columns = List.of(
+                Column.everywhere("label"),
+                Column.everywhere("size"),
+                Column.notPlain("delayed").rank(1));
+        Result queues = Result.rows("queues", columns, List.of(Cell.row("orders.confirmations", 1, 2)));
+        assertThat(inColumns(queues, 32)).contains("orders.confirmations").doesNotContain("delayed");
+        assertThat(inColumns(queues, 28)).contains("orders.c…", "delayed");
+    }
+
+    private static String inColumns(Result result, int columns) {
+        return new String(Rendered.bytes(Format.TABLE, OptionalInt.of(columns), result), StandardCharsets.UTF_8);
+    }
 }
