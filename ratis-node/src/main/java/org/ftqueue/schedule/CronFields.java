@@ -72,6 +72,10 @@ final class CronFields {
 
     private static String[] split(String expression) {
         String[] fields = expression.strip().toUpperCase(Locale.ROOT).split(" +");
+        if (fields[0].matches("(CRON_)?TZ=.*")
+                || (fields.length == 6 && fields[5].matches("UTC|GMT|[A-Z]{2,}/[A-Z].*"))) {
+            throw wrong(expression, "a time zone is given apart from it, as with --zone Europe/Berlin");
+        }
         if (fields.length != 5) {
             throw wrong(expression, "it has " + fields.length + (fields.length == 1 ? " field" : " fields"));
         }

@@ -187,6 +187,8 @@ class DueTimesTest {
             @reboot         | it is none of @hourly
             daily           | it has 1 field
             0 0 9 * * MON   | it has 6 fields
+            0 7 * * * America/Los_Angeles | as with --zone
+            CRON_TZ=UTC 0 7 * * * | as with --zone
             60 9 * * *      | its minute is '60'
             0 24 * * *      | its hour is '24'
             0 9 0 * *       | its day of month is '0'
