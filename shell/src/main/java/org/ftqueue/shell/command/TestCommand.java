@@ -94,9 +94,19 @@ final class TestCommand extends NestingCommand {
         }
         List<Path> scripts = new ArrayList<>();
         for (Path path : paths) {
+            if (junit != null) {
+                // An older report must not stay green, whatever fails from here on.
+                new JunitReport(junit).update(List.of(TestRun.unfinished(path, 0)));
+            }
             List<Path> found = TestFiles.of(path);
             if (found.isEmpty()) {
-                throw new Failure(ExitCode.REJECTED, "there is no script in " + path + "; their names end in .ftq");
+                String cause = "there is no script in " + path + "; their names end in .ftq";
+                if (junit != null) {
+                    new JunitReport(junit)
+                            .finish(List.of(new TestRun(
+                                    path, 0, ExitCode.REJECTED.code(), Duration.ZERO, List.of("ftq: " + cause))));
+                }
+                throw new Failure(ExitCode.REJECTED, cause);
             }
             scripts.addAll(found);
         }

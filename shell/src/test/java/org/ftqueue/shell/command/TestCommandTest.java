@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.ftqueue.shell.command.test.TestRun;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +89,33 @@ class TestCommandTest {
         assertThat(output()).contains("    ftq: missing.ftq: no such file or directory");
         assertThat(world.run("test", script("later.ftq", "", " # later"))).isEqualTo(1);
         assertThat(output()).contains("    ftq: later.ftq has no command, so it tests nothing");
+    }
+
+    @Test
+    void anOlderReportDoesNotStayGreenWhenNoScriptIsFound() throws IOException {
+        Path script = Path.of(script("tests/a.ftq", "echo a"));
+        Path report = directory.resolve("report.xml");
+        String[] line = {"test", directory.resolve("tests").toString(), "--junit", report.toString()};
+        assertThat(world.run(line)).isZero();
+        Files.delete(script);
+
+        assertThat(world.run(line)).isEqualTo(1);
+        assertThat(report)
+                .content()
+                .contains("failures=\"1\"", "message=\"there is no script in ")
+                .doesNotContain("a.ftq");
+    }
+
+    @Test
+    void theCauseIsNeitherAWarningNorTheErrorOfAnEarlierCommand() {
+        List<String> transcript = List.of(
+                "ftq> -one; two",
+                "ftq: a, line 1, command 1: ignored",
+                "ftq: a, line 1, command 2: warning: harmless",
+                "ftq: a, line 1, command 2: the cause",
+                "ftq: a, line 1, command 2: its remedy");
+        assertThat(new TestRun(Path.of("a"), 0, 1, Duration.ZERO, transcript).cause())
+                .isEqualTo("a, line 1, command 2: the cause");
     }
 
     @Test

@@ -2,8 +2,12 @@ package org.ftqueue.shell.command.test;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.ftqueue.shell.environment.ExitCode;
 
 /**
@@ -14,6 +18,9 @@ import org.ftqueue.shell.environment.ExitCode;
  * @param transcript the end of its lines with their output and errors; empty if it has passed
  */
 public record TestRun(Path script, int repetition, int code, Duration took, List<String> transcript) {
+
+    private static final Pattern COMMAND_OF_LINE = Pattern.compile("ftq: (.*?, line [0-9]+), command ([0-9]+): ");
+    private static final Pattern WARNING = Pattern.compile("ftq: (.*?, line [0-9]+(, command [0-9]+)?: )?warning: ");
 
     /** Copies the list. */
     public TestRun {
@@ -50,12 +57,21 @@ public record TestRun(Path script, int repetition, int code, Duration took, List
         return String.format(Locale.ROOT, "%s  %s  (%.1f s)", passed() ? "PASS" : "FAIL", name(), seconds());
     }
 
-    /** Returns the first error of the last line that ran, without {@code ftq: }. */
+    /** Returns the first error of the last command that ran, without {@code ftq: }. A warning is no error. */
     public String cause() {
         String cause = "the script exited with code " + code;
+        Map<String, String> lastCommands = new HashMap<>();
         for (int i = transcript.size() - 1; i >= 0 && !transcript.get(i).startsWith("ftq> "); i--) {
-            if (transcript.get(i).startsWith("ftq: ")) {
-                cause = transcript.get(i).substring("ftq: ".length());
+            String line = transcript.get(i);
+            Matcher place = COMMAND_OF_LINE.matcher(line);
+            if (place.lookingAt()
+                    && !lastCommands
+                            .computeIfAbsent(place.group(1), first -> place.group(2))
+                            .equals(place.group(2))) {
+                break;
+            }
+            if (line.startsWith("ftq: ") && !WARNING.matcher(line).lookingAt()) {
+                cause = line.substring("ftq: ".length());
             }
         }
         return cause;
