@@ -116,8 +116,7 @@ final class ExpectCommand extends NestingCommand {
             }
             if (within == null
                     || Duration.ofNanos(System.nanoTime() - startNanos).compareTo(within) >= 0) {
-                report(difference.get(), command, err.text(), shell);
-                return ExitCode.REJECTED;
+                return ExitCode.ofNode(report(difference.get(), command, err.text(), shell));
             }
             Thread.sleep(BETWEEN_ATTEMPTS.toMillis());
         }
@@ -171,13 +170,18 @@ final class ExpectCommand extends NestingCommand {
         }
     }
 
-    private void report(Expectation.Difference difference, List<String> command, String errors, Invocation shell) {
-        ErrorLines lines = new ErrorLines(shell.environment().err());
+    private int report(Expectation.Difference difference, List<String> command, String errors, Invocation shell) {
         String shown =
                 ShellWord.line(command.stream().map(OpCodeLine::withoutPassword).toList());
-        lines.failure("wrong " + difference.what() + (within == null ? "" : ", also after " + Durations.format(within))
-                + ": " + Fitting.cut(Secrets.hide(shown), SHOWN_OF_COMMAND));
-        difference.details().forEach(line -> lines.remark("  " + Secrets.hide(line)));
-        errors.lines().forEach(line -> lines.remark("  stderr:   " + line.replaceFirst("^ftq: ", "")));
+        List<String> details = new ArrayList<>();
+        difference.details().forEach(line -> details.add("  " + Secrets.hide(line)));
+        errors.lines().forEach(line -> details.add("  stderr:   " + line.replaceFirst("^ftq: ", "")));
+        return shell.report()
+                .tell(
+                        ExitCode.REJECTED,
+                        "wrong " + difference.what()
+                                + (within == null ? "" : ", also after " + Durations.format(within)) + ": "
+                                + Fitting.cut(Secrets.hide(shown), SHOWN_OF_COMMAND),
+                        details);
     }
 }

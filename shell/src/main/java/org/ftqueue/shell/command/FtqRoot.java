@@ -28,7 +28,6 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.ShellState;
-import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.repl.BatchReader;
 import org.ftqueue.shell.repl.LineRunner;
@@ -81,6 +80,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  7 configuration, 70 bug, 74 node halted by its log, 130 interrupted."
         })
 public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
+    private static final int MAX_NESTING = 16;
+
     private static final List<Integer> CONNECTION_FAILURES =
             List.of(ExitCode.UNAVAILABLE.code(), ExitCode.AUTHENTICATION.code(), ExitCode.UNKNOWN.code());
 
@@ -126,6 +127,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     private FailureReport current;
     private boolean timing;
     private boolean readsOnly;
+    private boolean jsonErrors;
+    private int nesting;
     private ScriptContext context = ScriptContext.NONE;
     private Map<String, String> variablesOfLine = Map.of();
 
@@ -149,21 +152,21 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
 
     /** Does the same with these unused clients, and closes them. Tests give them another clock. */
     public static int run(Environment environment, List<String> arguments, Clients clients) {
-        ErrorLines errors = new ErrorLines(environment.err());
+        FailureReport report = new FailureReport(environment.err(), arguments);
         if (arguments.stream().anyMatch(TextLines::isDamaged)) {
-            errors.failure("an argument is not UTF-8 text; push items of any bytes with --file FILE --raw");
-            return ExitCode.USAGE.code();
+            return report.tell(
+                    ExitCode.USAGE,
+                    "an argument is not UTF-8 text; push items of any bytes with --file FILE --raw",
+                    List.of());
         }
         ShellState state = new ShellState(environment);
         int code = new FtqRoot(environment, clients, state, InputUse.COMMAND, Optional.empty())
                 .runAndEnd(root -> root.execute(arguments));
         environment.out().flush();
         Optional<Failure> lost = StandardOutput.lost(environment.out());
-        int lostCode = lost.map(failure -> failure.code().code()).orElse(code);
-        if (lostCode != code) {
-            errors.failure(lost.get().getMessage());
-        }
-        return lostCode;
+        return lost.filter(failure -> failure.code().code() != code)
+                .map(failure -> report.tell(failure.code(), String.valueOf(failure.getMessage()), List.of()))
+                .orElse(code);
     }
 
     /** Runs all commands of a shell, and then ends what they have left: clients, load and temporary cluster. */
@@ -230,7 +233,11 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
      * @param mustOnlyRead whether a command that changes something is refused
      */
     LineRunner nested(Invocation reader, InputUse use, boolean mustOnlyRead) {
+        if (nesting == MAX_NESTING) {
+            throw Failure.usage("expect and watch can be nested at most " + MAX_NESTING + " deep");
+        }
         FtqRoot inner = inside(reader, use);
+        inner.nesting = nesting + 1;
         inner.context = new ScriptContext(false, false, context.mode(), context.files());
         inner.readsOnly = mustOnlyRead;
         return inner::runLine;
@@ -243,7 +250,10 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
 
     private static FtqRoot inside(Invocation reader, InputUse use) {
         reader.environment().state().settle();
-        return new FtqRoot(reader.environment(), reader.clients(), reader.state(), use, Optional.of(reader.options()));
+        FtqRoot inner =
+                new FtqRoot(reader.environment(), reader.clients(), reader.state(), use, Optional.of(reader.options()));
+        inner.jsonErrors = reader.report().isJson();
+        return inner;
     }
 
     /** Returns the script that the current command stands in. */
@@ -260,15 +270,15 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             variablesOfLine = code.variables();
             return execute(code.words());
         } catch (Failure malformed) {
-            new ErrorLines(environment.err()).failure(malformed.getMessage());
-            return malformed.code().code();
+            return new FailureReport(environment.err(), words, jsonErrors)
+                    .tell(malformed.code(), String.valueOf(malformed.getMessage()), List.of());
         } finally {
             variablesOfLine = Map.of();
         }
     }
 
     private int execute(List<String> arguments) {
-        FailureReport report = new FailureReport(environment.err(), arguments);
+        FailureReport report = new FailureReport(environment.err(), arguments, jsonErrors);
         current = report;
         if (tree == null) {
             tree = new CommandTree(this, environment);

@@ -69,7 +69,8 @@ record ScriptContext(boolean keepGoing, boolean echo, BatchReader.Mode mode, Lis
                         fromLine,
                         mode,
                         () -> environment.state().temporary().isPresent(),
-                        caller.invocation().options().namesCluster()),
+                        caller.invocation().options().namesCluster(),
+                        caller.invocation().report().isJson()),
                 environment.out(),
                 err);
     }

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.config.ConfigException;
 import org.ftqueue.shell.environment.ExitCode;
@@ -23,16 +26,63 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Tells a failure: one line on standard error, and its exit code. */
+/** Tells a failure: one line or one JSON object on standard error, and its exit code. */
 public final class FailureReport {
     private final ErrorLines errors;
     private final List<String> words;
+    private final boolean json;
     private final CountDownLatch ended = new CountDownLatch(1);
 
     /** @param words the command line that failed, without {@code ftq} */
     public FailureReport(PrintStream err, List<String> words) {
+        this(err, words, false);
+    }
+
+    /** The same for a line of a script or prompt, which has the format of that unless its words choose another. */
+    public FailureReport(PrintStream err, List<String> words, boolean inheritsJson) {
         this.errors = new ErrorLines(err);
         this.words = List.copyOf(words);
+        this.json = chosenFormat(words).map("json"::equalsIgnoreCase).orElse(inheritsJson);
+    }
+
+    /** The parser may have stopped before it came to {@code -o}. */
+    private static Optional<String> chosenFormat(List<String> words) {
+        for (int at = 0; at < words.size() && !words.get(at).equals("--"); at++) {
+            String word = words.get(at);
+            if (word.equals("-o") || word.equals("--output")) {
+                return at + 1 < words.size() ? Optional.of(words.get(at + 1)) : Optional.empty();
+            } else if (word.startsWith("-o") || word.startsWith("--output=")) {
+                return Optional.of(word.replaceFirst("^(-o|--output)=?", ""));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether errors are JSON objects. */
+    public boolean isJson() {
+        return json;
+    }
+
+    /**
+     * Tells an error that no exception carries, and returns its exit code.
+     *
+     * @param details further lines, which are printed as they are
+     */
+    public int tell(ExitCode code, String message, List<String> details) {
+        if (json) {
+            json(new Failure(code, message), Secrets.hide(message), details);
+        } else {
+            errors.failure(Secrets.hide(message));
+            details.forEach(errors::remark);
+        }
+        return code.code();
+    }
+
+    private void json(Failure failure, String message, List<String> details) {
+        Optional<String> reason = failure.getCause() instanceof RejectedException rejected
+                ? Optional.of(rejected.reason().name())
+                : Optional.empty();
+        errors.json(message, failure.code().code(), reason, failure.request().map(RequestId::toString), details);
     }
 
     /** A command that was understood and failed. */
@@ -41,12 +91,21 @@ public final class FailureReport {
             return ExitCode.APPLIED.code();
         }
         Failure failure = Failures.of(thrown);
-        lines(failure).forEach(line -> report(options.suggestions().completed(String.valueOf(line))));
-        failure.step().map(Failure.Step::line).ifPresent(this::report);
-        failure.request().ifPresent(id -> {
-            errors.failure("its request id is " + id + "; asking again is safe: "
-                    + repeat(failure.step().map(Failure.Step::command).orElse(words), options, id));
-        });
+        // Messages quote what was typed. The command that repeats a request stays as it is, since its items must.
+        List<String> told = Stream.concat(
+                        lines(failure).stream()
+                                .map(line -> options.suggestions().completed(String.valueOf(line))),
+                        failure.step().map(Failure.Step::line).stream())
+                .map(line -> ErrorLines.shortened(Secrets.hide(line)))
+                .collect(Collectors.toCollection(ArrayList::new));
+        failure.request()
+                .ifPresent(id -> told.add("its request id is " + id + "; asking again is safe: "
+                        + repeat(failure.step().map(Failure.Step::command).orElse(words), options, id)));
+        if (json) {
+            json(failure, told.get(0), told.subList(1, told.size()));
+        } else {
+            told.forEach(errors::wholeFailure);
+        }
         if (options.debug()) {
             Throwable origin = failure.getCause() == null ? failure : failure.getCause();
             StringWriter trace = new StringWriter();
@@ -57,9 +116,8 @@ public final class FailureReport {
         return failure.code().code();
     }
 
-    /** Messages quote what was typed. The command that repeats a request stays as it is, since its items must. */
-    private void report(String line) {
-        errors.failure(Secrets.hide(String.valueOf(line)));
+    private void report(String mistake) {
+        var unused = tell(ExitCode.USAGE, mistake, List.of());
     }
 
     /** There is no failure to tell. */

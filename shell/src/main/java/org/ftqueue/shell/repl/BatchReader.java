@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -32,6 +33,7 @@ public final class BatchReader {
      * @param fromLine  the number of the first line to run, from 1
      * @param temporary tells whether the shell has a temporary cluster
      * @param namesCluster whether an option of the command line names the cluster
+     * @param jsonErrors whether an error is told as a JSON object
      */
     public record Rules(
             boolean keepGoing,
@@ -39,10 +41,11 @@ public final class BatchReader {
             long fromLine,
             Mode mode,
             BooleanSupplier temporary,
-            boolean namesCluster) {
+            boolean namesCluster,
+            boolean jsonErrors) {
         /** Runs all lines. */
         public Rules(boolean keepGoing, boolean echo) {
-            this(keepGoing, echo, 1, Mode.RUN, () -> false, false);
+            this(keepGoing, echo, 1, Mode.RUN, () -> false, false, false);
         }
     }
 
@@ -214,8 +217,13 @@ public final class BatchReader {
 
     private int syntaxError(String source, long number, LineSyntaxException e) {
         err.moveTo(source + ", line " + number);
-        errors.failure(
-                e.getMessage() + (commands == 0 ? "" : "; commands that have run before this line: " + commands));
+        String message =
+                e.getMessage() + (commands == 0 ? "" : "; commands that have run before this line: " + commands);
+        if (rules.jsonErrors()) {
+            errors.json(message, ExitCode.USAGE.code(), Optional.empty(), Optional.empty(), List.of());
+        } else {
+            errors.failure(message);
+        }
         return ExitCode.USAGE.code();
     }
 }

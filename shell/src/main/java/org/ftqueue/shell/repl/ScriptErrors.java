@@ -2,12 +2,13 @@ package org.ftqueue.shell.repl;
 
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Visible;
 import org.jspecify.annotations.Nullable;
 
-/** Standard error of a script's commands: each message that begins with {@code ftq: } gets the file and line. Thread-safe. */
+/** Standard error of a script's commands: each message of {@link ErrorLines} gets the file and line. Thread-safe. */
 public final class ScriptErrors extends PrintStream {
-    private static final String PROGRAM = "ftq: ";
 
     private volatile String place = "";
     private volatile boolean reported;
@@ -30,11 +31,10 @@ public final class ScriptErrors extends PrintStream {
 
     @Override
     public void print(@Nullable String text) {
-        if (text != null && text.startsWith(PROGRAM) && !place.isEmpty()) {
+        Optional<String> placed = text == null || place.isEmpty() ? Optional.empty() : ErrorLines.placed(text, place);
+        if (placed.isPresent()) {
             reported = true;
-            super.print(PROGRAM + place + ": " + text.substring(PROGRAM.length()));
-        } else {
-            super.print(text);
         }
+        super.print(placed.orElse(text));
     }
 }

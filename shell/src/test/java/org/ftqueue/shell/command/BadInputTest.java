@@ -115,7 +115,7 @@ class BadInputTest {
             2 | TOTAL is '-1' | queue progress q 1-0-1 5 -1
             2 | which item? | queue cancel q
             2 | use 'ftq queue purge LABEL' | queue cancel q --all
-            2 | did you mean 'cancel'? | queue stop q 1-0
+            2 | did you mean 'cancel'? | queue abort q 1-0
             2 | or --every, such as --every 5m | schedule add s q x
             2 | such as '0 9 * * MON-FRI' | schedule add s --cron daily q x
             2 | --every has no time zone | schedule add s --every 1d --zone UTC q x
@@ -454,6 +454,50 @@ class BadInputTest {
         TestEnvironment world = new TestEnvironment(state);
         assertThat(world.run("--check", "-e", line)).as(world.err()).isZero();
         assertThat(world.err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-o json queue nack",
+                "queue pop q --count abc --output=json",
+                "queue size q -ojson",
+                "-o json -e 'echo; queue size q'",
+                "-e 'queue size q -o json'",
+                "-o json -e 'queue push q < x'",
+                "-o json expect 3 -- echo 4"
+            })
+    void withJsonAnErrorIsOneObject(String line) {
+        TestEnvironment world = new TestEnvironment(state);
+        int code = world.run(words(line));
+        assertThat(world.err())
+                .hasLineCount(1)
+                .startsWith("{\"error\":\"")
+                .contains("\"exitCode\":" + code + ",")
+                .endsWith("}\n");
+        assertThat(world.err().contains(",\"place\":\"-e, line 1")).isEqualTo(line.contains(";") || line.contains("<"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"@", "queue pop q --@", "queue push q a --delay @", "queue size q @", "-e --@", "-o json @"})
+    void anErrorCutsLongInputAndKeepsItsRemedy(String line) {
+        for (String input : List.of("x".repeat(100_000), "x\uD83D\uDE00 ".repeat(30_000))) {
+            TestEnvironment world = new TestEnvironment(state);
+            assertThat(world.run(Stream.of(words(line))
+                            .map(word -> word.replace("@", input))
+                            .toArray(String[]::new)))
+                    .isEqualTo(2);
+            assertThat(world.err()).hasLineCount(1).hasSizeLessThan(1_000).contains("; ");
+        }
+    }
+
+    @Test
+    void nestingHasALimit() {
+        TestEnvironment world = new TestEnvironment(state);
+        assertThat(world.run("-e", "expect -- ".repeat(16) + "echo")).isZero();
+        assertThat(world.run("-e", "expect -- ".repeat(2_000) + "echo")).isEqualTo(2);
+        assertThat(world.err()).isEqualTo("ftq: expect and watch can be nested at most 16 deep\n");
     }
 
     @Test

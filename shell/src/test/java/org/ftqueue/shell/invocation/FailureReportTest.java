@@ -30,6 +30,16 @@ class FailureReportTest {
     }
 
     @Test
+    void withJsonAllOfItIsOneObjectAndTheCommandIsNeverCut() {
+        String item = "x".repeat(5_000);
+        assertThat(report(new GlobalOptions(), "-o", "json", "queue", "push", "jobs", item))
+                .isEqualTo(
+                        "{\"error\":\"it may have happened or not: no answer\",\"exitCode\":6,\"reason\":null,\"requestId\":\"12-0.1\","
+                                + "\"details\":[\"its request id is 12-0.1; asking again is safe: ftq --request-id 12-0.1 -o json queue push jobs "
+                                + item + "\"]}\n");
+    }
+
+    @Test
     void anEarlierRequestIdIsReplaced() {
         assertThat(report(new GlobalOptions(), "--request-id", "9-0.1", "qPop", "1"))
                 .endsWith(" ftq --request-id 12-0.1 qPop 1\n");
