@@ -131,7 +131,7 @@ class ExitCodeIT {
 
     @Test
     void anOutputThatCannotBeWrittenIs7() {
-        Ended ended = DESK.ftq().shell("ftq queue list -o json > /dev/full");
+        Ended ended = DESK.ftq().shell("ftq queue list -o csv > /dev/full");
         assertThat(ended).isEqualTo(new Ended(7, "", "ftq: cannot write the output: No space left on device\n"));
     }
 
@@ -224,7 +224,7 @@ class ExitCodeIT {
 
     @Test
     void aClosedOutputIs7() {
-        assertThat(DESK.ftq().shell("ftq queue list -o json >&-"))
+        assertThat(DESK.ftq().shell("ftq queue list -o csv >&-"))
                 .isEqualTo(new Ended(7, "", "ftq: cannot write the output: Bad file descriptor\n"));
     }
 

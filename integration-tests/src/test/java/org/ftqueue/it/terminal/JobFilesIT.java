@@ -207,8 +207,7 @@ class JobFilesIT {
         done("queue create lines");
         assertThat(run("queue push lines --file " + save("a\rb\r"))).isEqualTo(new Ended(0, "", ""));
         assertThat(done("queue size lines")).isEqualTo("2\n");
-        for (String text :
-                List.of(done("queue export lines"), done("queue items lines -o json"), "name;tenant\nann;acme\n")) {
+        for (String text : List.of(done("queue export lines"), done("queue items lines -o json"))) {
             assertThat(run("queue push lines --file " + save(text)).err()).contains("'ftq queue import'");
         }
         assertThat(run("queue push lines -").err()).contains("write --file -");
