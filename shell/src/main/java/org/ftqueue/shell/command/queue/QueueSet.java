@@ -19,6 +19,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.wire.queue.SettingEffects;
 import org.ftqueue.wire.queue.SettingTable;
 import org.jspecify.annotations.Nullable;
@@ -123,7 +124,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
             }
             throw Failure.usage("--dead-letters " + deadLetters + " would name a queue '" + deadLetters
                     + "'; to retry forever, write --max-deliveries none; for such a queue, first run 'ftq queue create "
-                    + deadLetters + "'");
+                    + ShellWord.of(deadLetters) + "'");
         }
     }
 }
