@@ -165,6 +165,7 @@ public final class FtqNode implements AutoCloseable {
                     + " is new or lost its disk");
         }
         UnguardedPort.check(config, found);
+        UnguardedPort.checkFounding(config, found, startMode);
         EventLog events = new EventLog(id, exit);
         Optional<Tls> tls = config.tls().map(file -> tls(config.name(), id, file, events));
         tls.ifPresent(own -> own.alsoAcceptAt(clock::correctedTime));

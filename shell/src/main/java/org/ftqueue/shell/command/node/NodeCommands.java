@@ -7,12 +7,10 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.LinkFaults;
 import org.ftqueue.node.FtqNode;
-import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.node.StartMode;
 import org.ftqueue.shell.command.install.InstalledStart;
 import org.ftqueue.shell.command.install.NodeInstall;
 import org.ftqueue.shell.environment.ExitCode;
-import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.AllowUserOption;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Foreground;
@@ -99,23 +97,10 @@ public final class NodeCommands extends CommandGroup {
                 LinkFaults.ofProcess().follow(links);
             }
             StartMode startMode = empty == null ? StartMode.REFUSE : empty.join ? StartMode.JOIN : StartMode.BOOTSTRAP;
-            if (startMode == StartMode.BOOTSTRAP && !insecure) {
-                refuseOptionalTls(config, nodeId);
-            }
             FtqNode node = empty == null && InstalledStart.appliesTo(file)
                     ? InstalledStart.start(config, nodeId, shell.output()::remark)
                     : FtqNode.start(config, nodeId, startMode, shell.output()::remark);
             return Foreground.run(node::stop, node::awaitStopped);
-        }
-
-        /** The mode is for a cluster that changes to TLS, whose nodes may still have the flag of their first start. */
-        private static void refuseOptionalTls(ClusterConfig config, NodeId id) {
-            if (config.tls().isPresent()
-                    && !config.isSecured()
-                    && NodeIdentity.find(config.dataOf(id), config.name(), id).isEmpty()) {
-                throw Failure.configuration("a cluster that is founded with 'tls.mode: optional' has no access control,"
-                        + " and serves callers without TLS; remove that mode, or add --insecure");
-            }
         }
 
         private static final class Empty {
