@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLSession;
+import org.ftqueue.text.ShellWord;
 
 /**
  * Admits the TLS connections of a node, on all its ports, and ends those whose certificate loses its standing: it was revoked,
@@ -230,7 +231,7 @@ public final class Admission {
                 + rules.removal(serialNumber).map(BECAUSE::concat).orElse("") + "; it needs a new one"
                 + (node
                         ? " from 'ftq init' or 'ftq cert node', unless an admin runs 'ftq access reinstate-certificate "
-                                + number + "'"
+                                + ShellWord.of(number) + "'"
                         : ""));
     }
 
