@@ -20,6 +20,7 @@ import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.tls.IdentityFile;
 import org.ftqueue.wire.CertificateNote;
 import org.ftqueue.wire.CertificateNote.Certificate;
 import org.ftqueue.wire.CertificateNote.Standing;
@@ -213,7 +214,7 @@ final class CertificateRecorder {
         try {
             return Optional.of(new Certificate(
                     certificate.getSerialNumber().toString(16),
-                    Math.max(0, certificate.getNotAfter().getTime())));
+                    Math.max(0, IdentityFile.end(List.of(certificate)).toEpochMilli())));
         } catch (IllegalArgumentException beyondTheStandard) {
             return Optional.empty();
         }

@@ -109,7 +109,7 @@ public record IdentityFile(PrivateKey key, List<X509Certificate> chain, List<X50
         return end(chain);
     }
 
-    static Instant end(List<X509Certificate> chain) {
+    public static Instant end(List<X509Certificate> chain) {
         return chain.stream()
                 .map(certificate -> certificate.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder())
