@@ -17,6 +17,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
  * go over another; whatever else there is opens one of its own. An interrupt ends a call and its connection. Thread-safe.
  */
 final class PeerClient implements Closeable {
+    /** Added to the timeout of a question on a new connection, whose user the other node looks up first. */
+    private static final int USER_CHECK_MILLIS = 50;
+
     private final RaftPeerId peer;
     private final String address;
     private final PeerSecurity security;
@@ -71,7 +74,8 @@ final class PeerClient implements Closeable {
                 // The other side hangs up after a while, and when it is started again.
             }
         }
-        return ask(spares.open(patienceMillis), kind, call, answers, patienceMillis);
+        int checkMillis = security.users().checks() ? USER_CHECK_MILLIS : 0;
+        return ask(spares.open(patienceMillis), kind, call, answers, patienceMillis + checkMillis);
     }
 
     private <A> A ask(PeerConnection connection, int kind, MessageLite call, Parser<A> answers, int patienceMillis)
