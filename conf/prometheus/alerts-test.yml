@@ -4,6 +4,20 @@ evaluation_interval: 1m
 tests:
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_ready{job="ftqueue", instance="n1:7301"}', values: '1x20'}
+      - {series: 'ftqueue_queues{job="ftqueue", instance="n1:7301"}', values: '_x10 3x10'}
+      - {series: 'ftqueue_ready{job="ftqueue", instance="n2:7301"}', values: '0x20'}
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: FtqueueMetricsHidden
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
+            exp_annotations:
+              summary: 'Node n1:7301 shows Prometheus only a part of its metrics'
+              description: 'Most alerts cannot fire. Grant the right ''monitor'' to the name of Prometheus''s access key.'
+      - {eval_time: 12m, alertname: FtqueueMetricsHidden, exp_alerts: []}
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_output_lines_dropped_total{job="ftqueue", instance="n1:7301"}', values: '0x2 50x12'}
     alert_rule_test:
       - eval_time: 5m
@@ -161,6 +175,7 @@ tests:
     input_series:
       - {series: 'up{job="ftqueue", instance="n1:7301"}', values: '1x30'}
       - {series: 'ftqueue_ready{job="ftqueue", instance="n1:7301"}', values: '1x30'}
+      - {series: 'ftqueue_queues{job="ftqueue", instance="n1:7301"}', values: '1x30'}
       - {series: 'up{job="ftqueue-outbox", instance="r:7701"}', values: '1x4 0x9 1x15'}
       - {series: 'ftqueue_outbox_ready{job="ftqueue-outbox", instance="r:7701"}', values: '1x4 stale _x9 1x10 1x9'}
     alert_rule_test:
@@ -207,6 +222,7 @@ tests:
     input_series:
       - {series: 'up{job="ftqueue", instance="n1:7301"}', values: '1x30'}
       - {series: 'ftqueue_ready{job="ftqueue", instance="n1:7301"}', values: '1x30'}
+      - {series: 'ftqueue_queues{job="ftqueue", instance="n1:7301"}', values: '1x30'}
       - {series: 'up{job="ftqueue-outbox", instance="r:7701"}', values: '1x30'}
       - {series: 'ftqueue_outbox_ready{job="ftqueue-outbox", instance="r:7701"}', values: '1x30'}
       - {series: 'ftqueue_outbox_age_seconds{job="ftqueue-outbox", instance="r:7701"}', values: '2x30'}

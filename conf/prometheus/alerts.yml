@@ -40,6 +40,14 @@ groups:
           summary: Node {{ $labels.instance }} runs, but serves no requests
           description: "Read the reason: curl http://{{ $labels.instance }}/readyz; with TLS, curl --cacert authority.crt https://{{ $labels.instance }}/readyz"
 
+      - alert: FtqueueMetricsHidden
+        expr: ftqueue_ready == 1 unless on (job, instance) ftqueue_queues
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} shows Prometheus only a part of its metrics
+          description: Most alerts cannot fire. Grant the right 'monitor' to the name of Prometheus's access key.
+
       - alert: FtqueueDiskHangs
         expr: max_over_time(ftqueue_disk_wait_seconds[2m]) >= 3
         labels: {severity: warning}

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
+import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
@@ -35,6 +36,7 @@ import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.env.Randomness;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
@@ -56,6 +58,8 @@ class WrongCertificatesTest {
     private static final NodeId N1 = new NodeId("n1");
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
 
+    private static final AccessKey ANNS_KEY = AccessKey.of(Randomness.seeded(1).bytes(AccessKey.RANDOM_BYTES));
+
     /** A second trust anchor, which is a root. */
     private static final CertificateAuthority PARTNER = CertificateAuthority.createRoot(name("CN=Partner"), VALID);
 
@@ -76,6 +80,7 @@ class WrongCertificatesTest {
         FtqClient admin = cluster.client(cluster.admin());
         admin.create(Label.of("jobs")).join();
         SecuredNodes.grant(admin, "ann", "admin");
+        SecuredNodes.change(admin, new AccessCommand.AddKey(ANNS_KEY.id(), "ann", ANNS_KEY.hash(), 0, 0));
         CertifiedKey lost = client(QUEUES, "ann");
         SecuredNodes.revoke(admin, lost);
 
@@ -179,7 +184,7 @@ class WrongCertificatesTest {
     private static String metrics(Tls as) throws IOException {
         try (OpenConnection http =
                 new OpenConnection(cluster.node(N1).httpPort().getAsInt(), as)) {
-            return http.exchange("GET /metrics HTTP/1.0\r\n\r\n");
+            return http.exchange("GET /metrics HTTP/1.0\r\nAuthorization: Bearer " + ANNS_KEY.text() + "\r\n\r\n");
         }
     }
 
