@@ -5,9 +5,13 @@
 # If the data matters, do this once the cluster runs. The loss of all volumes then stops it, instead of beginning an empty cluster:
 #   echo FTQ_START_OPTIONS=--join >> .env; docker compose up --detach
 # From this machine, with the binary ports 7201 to 7203 (gRPC: 7401 to 7403; SQS: 7601 to 7603):
-#   (umask 077; docker compose run --rm -T certificates 'cat certs/operator.pem' > operator.pem)
-#   ftq queue pop jobs --connect 127.0.0.1:7201,127.0.0.1:7202 --certificate operator.pem
-# The console: https://127.0.0.1:7301/, behind a certificate that the browser does not know.
+#   (umask 077; docker compose run --rm -T certificates 'cat certs/admin.pem' > admin.pem)
+#   export FTQ_CONNECT=127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203 FTQ_CERTIFICATE=admin.pem
+#   ftq queue pop jobs
+# Access control is on. Invite each program with the rights that it needs:
+#   ftq invite shop --role worker --queues 'shop.*' --out shop.context
+# The console: https://127.0.0.1:7301/, behind a certificate that the browser does not know. It asks for a key:
+#   ftq access key admin --days 1
 name: ftqueue
 
 x-ftq: &ftq
@@ -38,11 +42,11 @@ services:
     entrypoint: [bash, -e, -c]
     command:
       - |
-        if [ ! -e certs/operator.pem ]; then
+        if [ ! -e certs/n3.pem ]; then
           ftq cert init --config cluster.yaml
           for node in n1 n2 n3; do ftq cert node $$node --config cluster.yaml --host $$node,localhost,127.0.0.1; done
-          ftq cert client operator
         fi
+        [ -e certs/admin.pem ] || ftq cert client admin
         for node in n1 n2 n3; do install -o 10001 -g 10001 -m 0600 certs/$$node.pem $$node/; done
   n1:
     <<: *node

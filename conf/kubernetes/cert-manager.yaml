@@ -1,6 +1,7 @@
 # The secrets of ftqueue.yaml and backup.yaml, made and renewed by cert-manager. Replace "default" in dnsNames with your namespace.
 # Name your issuer in issuerRef, or create issuer.yaml. It must write ca.crt, and must issue certificates with these subjects to
-# nobody else: O is the cluster's name, and CN the node's id or the client's name.
+# nobody else: O is the cluster's name, and CN the node's id or the client's name. A certificate with the CN admin is the cluster's
+# first admin, whatever its other names are.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -64,7 +65,7 @@ spec:
   usages: [digital signature, server auth, client auth]
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
 ---
-# A client. Copy it for each application.
+# A client, which has no right until you grant one to its commonName. Copy it for each application that needs a certificate.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

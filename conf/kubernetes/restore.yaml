@@ -27,10 +27,12 @@ items:
           containers: &containers
             - name: restore
               image: ftqueue:0.10.0
-              command: [tini, --, bash, -c, 'exec ftq backup restore "/backups/$FILE" --config /etc/ftqueue/cluster.yaml --id "$NODE"']
+              command: [tini, --, bash, -c, 'exec ftq backup restore "/backups/$FILE" --config /etc/ftqueue/cluster.yaml --id "$NODE" $OPTIONS']
               env:
                 - name: FILE
                   valueFrom: {configMapKeyRef: {name: ftqueue-restore, key: file}}
+                - name: OPTIONS
+                  valueFrom: {configMapKeyRef: {name: ftqueue-restore, key: options, optional: true}}
                 - name: NODE
                   valueFrom: {fieldRef: {fieldPath: "metadata.labels['node']"}}
               # As much memory as a node has.

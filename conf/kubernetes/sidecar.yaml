@@ -2,7 +2,8 @@
 # Keep them apart from the pods that serve users: a worker that cannot start makes its pod unready.
 #
 #   kubectl create secret generic shop-route --from-literal=secret="$(openssl rand -hex 32)"
-#   kubectl create secret generic shop-worker --from-file=worker.pem    # a client certificate with the right 'take'
+#   kubectl create secret generic shop-worker --from-file=worker.pem    # a client certificate with the name worker
+#   kubectl exec ftqueue-n1-0 -- ftq access grant worker take pages    # and 'push' on each queue that the route's answers push to
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -63,6 +63,9 @@ def create(name: str, options: list[str]) -> None:
     directory.mkdir()
     for option in options:
         flag, key, *value = option.split("=", 2)
+        if flag == "--from-file" and not value and Path(key).is_dir():
+            shutil.copytree(key, directory, dirs_exist_ok=True)
+            continue
         content = value[0] if flag == "--from-literal" else Path(value[0] if value else key).read_text()
         (directory / key).write_text(content)
 
@@ -105,6 +108,7 @@ def selected(selector: str, labels: dict[str, str]) -> bool:
 
 def publish_names() -> None:
     lines = [f"{pod['address']} {pod['host']}\n" for pod in running() if "host" in pod]
+    lines += [f"{pod['address']} ftqueue-client\n" for pod in running() if "host" in pod][:1]
     with (STATE / "hosts").open("r+") as hosts:
         hosts.write("127.0.0.1 localhost\n" + "".join(lines))
         hosts.truncate()

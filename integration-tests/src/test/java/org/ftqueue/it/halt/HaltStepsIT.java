@@ -49,6 +49,9 @@ class HaltStepsIT {
             cp ftqueue/conf/kubernetes/*.yaml .
             %s
             %s
+            %s
+            ftq queue create shop.jobs --context state/objects/shop/shop.context
+            on_n1 ftq access grant backup push jobs
             on_n1 ftq queue create jobs
             seq 100 | on_n1 ftq queue push jobs --file -
             on_n1 ftq -e 'queue create bad-timer; queue push bad-timer a b c; cluster transfer n1; queue take bad-timer --lease 1s'
@@ -135,6 +138,7 @@ class HaltStepsIT {
         List<String> output = runInNamespaces(ON_STAND_IN.formatted(
                 PageBlocks.with("operating/containers.md", "bash", "kubectl create secret"),
                 firstStart,
+                PageBlocks.with("operating/containers.md", "bash", "invite shop"),
                 steps.get(3),
                 steps.get(4),
                 steps.get(5)));

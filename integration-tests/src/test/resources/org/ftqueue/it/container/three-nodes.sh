@@ -22,7 +22,7 @@ nodes:
   - {id: n3, raft: 7103, binary: 7203, http: 7303}
 tls: {certificate: certs}
 END
-  ftq -e "cert init --config cluster.yaml; cert node --config cluster.yaml; cert client admin"
+  ftq -e "cert init --config cluster.yaml; cert node --config cluster.yaml; cert client admin; cert client worker"
   export FTQ_CERTIFICATE=certs/admin.pem FTQ_CONNECT=127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203
   for i in 1 2 3; do
     ftq node start --config cluster.yaml --id n$i --bootstrap &
@@ -36,8 +36,8 @@ END
   leader=$(ftq cluster members | sed -n "s/^n\([0-9]\).*leader.*/\1/p")
   kill -KILL ${pids[leader]}
   ftq queue pop jobs --count 2
-  ftq -e "queue create pages; queue set pages --keep-done 1h; queue push pages one"
-  tini -s -- bash -c "$SIDECAR" &
+  ftq -e "queue create pages; queue set pages --keep-done 1h; queue push pages one; access grant worker take pages"
+  FTQ_CERTIFICATE=certs/worker.pem tini -s -- bash -c "$SIDECAR" &
   worker=$!
   ftq queue status pages "$(ftq queue id pages)-0" --wait 60s -o json | grep -o "1 words"
   kill $worker

@@ -15,6 +15,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.shell.environment.TestEnvironment;
+import org.ftqueue.wire.Founding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
@@ -120,6 +121,7 @@ class ContainerFilesTest {
 
         assertThat(lines).hasSize(5 + 3);
         lines.subList(0, 5).forEach(ContainerFilesTest::assertIsCommand);
+        assertThat(lines).contains("ftq cert client " + Founding.ADMIN);
         for (String node : NODES) {
             assertThat(lines).contains("install -o 10001 -g 10001 -m 0600 certs/" + node + ".pem " + node + "/");
             assertThat(setup.get("volumes").toString()).contains("certificate-" + node + ":/etc/ftqueue/" + node);
@@ -259,6 +261,20 @@ class ContainerFilesTest {
         assertThat(value(value(pod, "containers"), "image")).isEqualTo("ftqueue:" + FtqNode.version());
         assertThat(value(value(pod, "containers"), "secretKeyRef"))
                 .isEqualTo(value(value(pod, "initContainers"), "secretKeyRef"));
+    }
+
+    @Test
+    void theGatewayAdmitsTheApplicationsUserAndAloneHasTheInvitation() throws Exception {
+        List<Object> pod = documents(KUBERNETES.resolve("gateway.yaml"));
+        Map<?, ?> gateway = (Map<?, ?>) ((List<?>) value(pod, "initContainers")).get(0);
+        Object application = value(pod, "containers");
+
+        assertThat(lastLineOf(Map.of("command", gateway.get("command")), Map.of()))
+                .isEqualTo("ftq sqs gateway --allow-user " + value(application, "runAsUser"))
+                .satisfies(ContainerFilesTest::assertIsCommand);
+        assertThat(gateway.get("image")).isEqualTo("ftqueue:" + FtqNode.version());
+        assertThat(value(gateway, "value").toString()).startsWith(value(gateway, "mountPath") + "/");
+        assertThat(values(application, "volumeMounts")).isEmpty();
     }
 
     private String lastLineOf(Object job, Map<String, String> variables) throws Exception {
