@@ -17,6 +17,7 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.ftqueue.FreePorts;
 import org.ftqueue.NeedsRoot;
+import org.ftqueue.OtherUser;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueLimits;

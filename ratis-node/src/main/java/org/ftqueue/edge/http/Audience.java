@@ -40,6 +40,11 @@ public enum Audience {
         return PATHS.get(path) == HEALTH;
     }
 
+    /** Returns the method with which a path of the port is asked. */
+    public static String methodOf(String path) {
+        return PATHS.get(path) == ITEMS ? ItemPages.methodOf(path) : "GET";
+    }
+
     /** Returns all paths of the port. */
     public static Map<String, Audience> all() {
         return PATHS;

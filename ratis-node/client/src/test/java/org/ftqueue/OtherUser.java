@@ -1,4 +1,4 @@
-package org.ftqueue.node;
+package org.ftqueue;
 
 import java.io.BufferedReader;
 import java.io.File;
