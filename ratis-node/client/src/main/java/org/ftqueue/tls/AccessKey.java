@@ -29,8 +29,12 @@ public record AccessKey(String text) {
     public AccessKey {
         if (!FORM.matcher(text).matches()) {
             // Whatever it is, it may be a secret.
-            throw new IllegalArgumentException("the access key is not valid: a key begins with " + PREFIX + " and has "
-                    + (PREFIX.length() + 2 * RANDOM_BYTES + 1) + " characters, not " + text.length());
+            int length = PREFIX.length() + 2 * RANDOM_BYTES + 1;
+            throw new IllegalArgumentException("the access key is not valid: "
+                    + (text.length() == length
+                            ? "it has a character that no key has at that place; copy it again"
+                            : "a key begins with " + PREFIX + " and has " + length + " characters, not "
+                                    + text.length()));
         }
     }
 

@@ -30,6 +30,12 @@ class AccessKeyTest {
         }
     }
 
+    @Test
+    void aMistypedKeyIsNotBlamedOnItsLength() {
+        assertThatThrownBy(() -> AccessKey.parse("ftqkey_1a2b3c4d_" + "0".repeat(63) + "O"))
+                .hasMessageContaining("a character that no key has");
+    }
+
     /** It may be a part of one, or a password. */
     @ParameterizedTest
     @ValueSource(strings = {"", "hunter2", "ftqkey_1a2b3c4d_0123", "FTQKEY_1a2b3c4d_0123456789abcdef"})
