@@ -327,6 +327,13 @@ class ItemRecordsTest {
     }
 
     @Test
+    void aSearchFindsLettersThatJsonHasEscaped() {
+        cluster.push(PushOptions.NONE, "Müller", "M\\u00fcller", "M\\u00FCller", "Muller");
+
+        assertThat(cluster.list(JOBS, ItemFilter.ALL.matching("Müller"))).hasSize(3);
+    }
+
+    @Test
     void aSearchTakesPagesOfBoundedWorkAndLeavesOutLaterItems() {
         String[] hay = Collections.nCopies(QueueCommand.MAX_BATCH, "aaab").toArray(String[]::new);
         for (int i = 0; i < 3; i++) {

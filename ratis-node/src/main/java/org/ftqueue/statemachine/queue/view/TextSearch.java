@@ -1,6 +1,10 @@
 package org.ftqueue.statemachine.queue.view;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -13,10 +17,9 @@ import org.ftqueue.wire.queue.ItemCodec;
 final class TextSearch {
     private final ItemStore store;
     private final String text;
-    private final byte[] pattern;
 
-    /** For each length of a partial match, that of its longest proper end that also begins the pattern. */
-    private final int[] fallback;
+    /** The text, and how JSON writers that escape all but ASCII spell it. */
+    private final List<Spelling> spellings;
 
     private byte[] buffer = new byte[0];
     private long searchedBytes;
@@ -24,19 +27,50 @@ final class TextSearch {
     TextSearch(ItemStore store, String text) {
         this.store = store;
         this.text = text;
-        this.pattern = text.getBytes(StandardCharsets.UTF_8);
-        this.fallback = new int[pattern.length + 1];
-        for (int length = 2; length <= pattern.length; length++) {
-            fallback[length] = step(fallback[length - 1], pattern[length - 1]);
-        }
+        this.spellings = Stream.of(
+                        text,
+                        escaped(text, HexFormat.of()),
+                        escaped(text, HexFormat.of().withUpperCase()))
+                .distinct()
+                .map(Spelling::new)
+                .toList();
     }
 
-    private int step(int matched, byte next) {
-        int length = matched;
-        while (length > 0 && pattern[length] != next) {
-            length = fallback[length];
+    private static String escaped(String text, HexFormat hex) {
+        return text.chars()
+                .mapToObj(each -> each < 0x80 ? Character.toString(each) : "\\u" + hex.toHexDigits((char) each))
+                .collect(Collectors.joining());
+    }
+
+    private static final class Spelling {
+        private final byte[] pattern;
+
+        /** For each length of a partial match, that of its longest proper end that also begins the pattern. */
+        private final int[] fallback;
+
+        Spelling(String text) {
+            this.pattern = text.getBytes(StandardCharsets.UTF_8);
+            this.fallback = new int[pattern.length + 1];
+            for (int length = 2; length <= pattern.length; length++) {
+                fallback[length] = step(fallback[length - 1], pattern[length - 1]);
+            }
         }
-        return pattern[length] == next ? length + 1 : 0;
+
+        private int step(int matched, byte next) {
+            int length = matched;
+            while (length > 0 && pattern[length] != next) {
+                length = fallback[length];
+            }
+            return pattern[length] == next ? length + 1 : 0;
+        }
+
+        boolean isIn(byte[] bytes, int from, int to) {
+            int matched = 0;
+            for (int at = from; at < to && matched < pattern.length; at++) {
+                matched = step(matched, bytes[at]);
+            }
+            return matched == pattern.length;
+        }
     }
 
     /**
@@ -45,7 +79,7 @@ final class TextSearch {
      * @param leased whether the holder is searched too
      */
     boolean matches(StoredItem item, boolean leased) {
-        if (pattern.length == 0) {
+        if (text.isEmpty()) {
             return true;
         }
         int length = item.body().length();
@@ -87,12 +121,13 @@ final class TextSearch {
     }
 
     private boolean isIn(byte[] bytes, int from, int to) {
-        searchedBytes += to - from;
-        int matched = 0;
-        for (int at = from; at < to && matched < pattern.length; at++) {
-            matched = step(matched, bytes[at]);
+        for (Spelling spelling : spellings) {
+            searchedBytes += to - from;
+            if (spelling.isIn(bytes, from, to)) {
+                return true;
+            }
         }
-        return matched == pattern.length;
+        return false;
     }
 
     /** Returns how many bytes were searched so far. */
