@@ -70,7 +70,7 @@ public record QueueDetails(
     /**
      * Estimates the time until no item is ready, if items go on coming and leaving as they do now.
      *
-     * @return 0 if none is ready; empty if the queue is paused or does not shrink, or its rates are not known yet
+     * @return 0 if none is ready; empty if the queue or a group with ready items is paused, if the queue does not shrink, or its rates are not known yet
      */
     public OptionalLong drainMillis() {
         if (summary.size() == 0) {
@@ -82,7 +82,10 @@ public record QueueDetails(
         boolean slow = leased > 0 && pops < 1 && jobs.attempts().perSecond() < 1;
         double perSecond =
                 slow ? jobs.drainPerSecond() : pops - traffic.pushesPerSecond().orElse(0);
-        return perSecond <= 0 || settings.paused()
+        boolean groupPaused = traffic.diagnosis()
+                .filter(diagnosis -> diagnosis.cause().equals("groupPaused"))
+                .isPresent();
+        return perSecond <= 0 || settings.paused() || groupPaused
                 ? OptionalLong.empty()
                 : OptionalLong.of((long) Math.ceil(summary.size() * 1000.0 / perSecond));
     }
