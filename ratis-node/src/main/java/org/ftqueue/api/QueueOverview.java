@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param popped  items popped, acknowledged or moved away since then
  * @param traffic of all queues together
  * @param standstillsOfOthers by cause, the longest standstill in milliseconds among the others that are stuck
+ * @param stuckCount how many of all queues are stuck
  */
 public record QueueOverview(
         List<Ranked> queues,
@@ -21,12 +22,13 @@ public record QueueOverview(
         long popped,
         QueueTraffic traffic,
         JobFigures jobs,
-        Map<String, Long> standstillsOfOthers) {
+        Map<String, Long> standstillsOfOthers,
+        int stuckCount) {
 
-    /** An overview in which none of the other queues is stuck. */
+    /** An overview in which no queue is stuck. */
     public QueueOverview(
             List<Ranked> queues, Others others, long pushed, long popped, QueueTraffic traffic, JobFigures jobs) {
-        this(queues, others, pushed, popped, traffic, jobs, Map.of());
+        this(queues, others, pushed, popped, traffic, jobs, Map.of(), 0);
     }
 
     /**

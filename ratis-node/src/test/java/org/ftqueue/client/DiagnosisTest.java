@@ -462,6 +462,7 @@ class DiagnosisTest {
                 .hasSizeLessThanOrEqualTo(10)
                 .anyMatch(queue -> queue.details().settings().paused());
         assertThat(overview.standstillsOfOthers()).containsOnlyKeys("noWorker");
+        assertThat(overview.stuckCount()).isEqualTo(30);
     }
 
     /** The queue 'jobs' on a node that marks its queues every ten seconds. Its workers are named ann. */

@@ -47,6 +47,12 @@ public final class OutcomeCounts {
                 rise(dropped, at, now.dropped()));
     }
 
+    /** Returns how many items a queue has finished between that moment and this later state of it. */
+    long acknowledgedUntil(QueueView queue) {
+        return rise(
+                acknowledged, Arrays.binarySearch(ids, queue.id()), of(queue).acknowledged());
+    }
+
     private static long rise(long[] before, int at, long now) {
         return at < 0 ? now : Math.max(0, now - before[at]);
     }

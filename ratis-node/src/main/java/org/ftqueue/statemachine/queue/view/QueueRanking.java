@@ -20,7 +20,7 @@ import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.view.Diagnoser.Verdict;
 
 /**
- * Tells the queues apart that matter most: up to a fifth of them for recent failures, and as many for being stuck; of the rest, half for what they hold, and half for
+ * Tells the queues apart that matter most: up to a fifth of them for recent failures, and as many for being stuck, and a tenth for finishing most; of the rest, half for what they hold, and half for
  * how long an item has been ready. Passes over all queues, and over no items.
  */
 public final class QueueRanking {
@@ -84,7 +84,14 @@ public final class QueueRanking {
         // Somebody may have begun to wait in between.
         Others others = others(chosen, Math.max(0, sums.traffic().waiting() - waiting));
         return new QueueOverview(
-                queues, others, sums.pushed(), sums.popped(), sums.traffic(), sums.jobs(), standstillsOfOthers(chosen));
+                queues,
+                others,
+                sums.pushed(),
+                sums.popped(),
+                sums.traffic(),
+                sums.jobs(),
+                standstillsOfOthers(chosen),
+                stuck.size());
     }
 
     private Map<String, Long> standstillsOfOthers(Set<Integer> chosen) {
@@ -130,10 +137,23 @@ public final class QueueRanking {
         addWorst(RecentOutcomes::failureRatio, chosen);
         addWorst(found -> (double) (found.deadLettered() + found.dropped()), chosen);
         addStuck(chosen);
+        addBusiest(chosen);
         int rest = most - chosen.size();
         addFirst(rest - rest / 2, Comparator.comparingLong(QueueView::itemCount), chosen);
         addFirst(rest / 2, Comparator.comparingLong(this::sinceNanos).reversed(), chosen);
         return chosen;
+    }
+
+    /** A queue whose workers keep up holds no more than an idle one. */
+    private void addBusiest(TreeSet<Integer> chosen) {
+        listing.traffic()
+                .earlierOutcomes()
+                .ifPresent(earlier -> seen.values().stream()
+                        .filter(queue -> earlier.acknowledgedUntil(queue) > 0)
+                        .sorted(Comparator.comparingLong(earlier::acknowledgedUntil)
+                                .reversed())
+                        .limit(most / 10)
+                        .forEach(queue -> chosen.add(queue.id())));
     }
 
     private void addWorst(ToDoubleFunction<RecentOutcomes> figure, TreeSet<Integer> chosen) {
