@@ -29,6 +29,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
@@ -52,6 +53,7 @@ import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.Seen;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SqsCommands;
@@ -150,6 +152,7 @@ final class BinaryMessages {
                 new Checkpoint(new Lease(Integer.MAX_VALUE, 7, 1), "row", "[7]"),
                 new Cancel(NO_QUEUE, List.of(new ItemId(1, 7, 0))),
                 new RetryFromStart(NO_QUEUE, List.of(new ItemId(1, 7, 0))),
+                new IfUnchanged(new Seen.Queue(1, 7), new PurgeGroup(NO_QUEUE, Label.of("g"), 7)),
                 new Repair(
                         NO_QUEUE,
                         Repair.Action.RETRY,

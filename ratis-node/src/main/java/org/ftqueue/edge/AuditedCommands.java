@@ -3,6 +3,7 @@ package org.ftqueue.edge;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Envelope;
@@ -10,12 +11,15 @@ import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Seen;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.QueueOps;
@@ -49,6 +53,7 @@ final class AuditedCommands {
             "sqs-start-move",
             "sqs-cancel-move",
             "repair",
+            "if-unchanged",
             "configure",
             "set-options",
             "set-group",
@@ -67,7 +72,8 @@ final class AuditedCommands {
         try {
             Optional<String> text = access
                     ? Optional.of("access: " + AccessCodec.decodeCommand(request.command()))
-                    : text(QueueOps.decodeCommand(request.command()));
+                    : text(QueueOps.steps(QueueOps.decodeCommand(request.command()))
+                            .get(0));
             return text.map(line -> line
                     + (outcome instanceof Outcome.Applied applied
                             ? leftAlone(request, applied.reply()) + deleted(request, applied)
@@ -103,15 +109,23 @@ final class AuditedCommands {
         return SqsOps.CLEAR.begins(request.command()) ? entry : "";
     }
 
-    /** Returns the end of a repair's line, with the jobs that it did not change; empty if there are none, and for other commands. */
+    /** Returns the end of a line, with the jobs that had changed since they were seen; empty if there are none. */
     private static String leftAlone(Envelope request, byte[] reply) {
-        if (request.machine() != Machine.QUEUE || !ItemOps.REPAIR.begins(request.command())) {
+        if (request.machine() != Machine.QUEUE) {
             return "";
         }
-        List<ItemId> ids = ((Repair) QueueOps.decodeCommand(request.command())).ids();
-        List<Repair.Verdict> verdicts = ItemOps.REPAIR.decodeReply(reply);
+        QueueCommand command = QueueOps.decodeCommand(request.command());
+        if (command instanceof Repair repair) {
+            return leftAlone(repair.ids(), ItemOps.REPAIR.decodeReply(reply), Repair.Verdict.CHANGED::equals);
+        }
+        return command instanceof IfUnchanged guarded && guarded.seen() instanceof Seen.Jobs jobs
+                ? leftAlone(jobs.ids(), ItemCodec.decodeStates(reply), Optional::isPresent)
+                : "";
+    }
+
+    private static <T> String leftAlone(List<ItemId> ids, List<T> answers, Predicate<T> reached) {
         String left = IntStream.range(0, ids.size())
-                .filter(i -> verdicts.get(i) != Repair.Verdict.CHANGED)
+                .filter(i -> !reached.test(answers.get(i)))
                 .mapToObj(i -> " " + ids.get(i))
                 .collect(Collectors.joining());
         return left.isEmpty() ? "" : "; left alone:" + left;

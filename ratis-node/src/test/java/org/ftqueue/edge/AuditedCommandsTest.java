@@ -11,6 +11,8 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.GroupStep;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
@@ -19,9 +21,11 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
+import org.ftqueue.api.Seen;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.RepairCodec;
@@ -78,5 +82,18 @@ class AuditedCommandsTest {
                         QueueOps.encode(new Repair(QueueRef.of(Label.of("jobs")), Repair.Action.RETRY, jobs)),
                         RepairCodec.verdicts(List.of(Repair.Verdict.CHANGED, Repair.Verdict.GONE))))
                 .contains("repair (retry) 'jobs': 1-0 1-1; left alone: 1-1");
+    }
+
+    @Test
+    void aCommandOnWhatWasSeenHasItsOwnLineAndTheJobsLeftAlone() {
+        Seen.Jobs seen = new Seen.Jobs(Stream.of("1-0@5/6", "1-1@5/6")
+                .map(job -> new Seen.Job(SeenJob.parse(job), ItemState.DEAD))
+                .toList());
+        QueueCommand delete = new QueueCommand.DeleteItems(QueueRef.of(Label.of("jobs")), seen.ids());
+
+        assertThat(line(
+                        QueueOps.encode(new IfUnchanged(seen, delete)),
+                        ItemCodec.states(List.of(Optional.empty(), Optional.of(ItemState.DEAD)))))
+                .contains("delete 'jobs': 1-0 1-1; left alone: 1-0");
     }
 }

@@ -35,6 +35,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
@@ -48,8 +49,10 @@ import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.Seen;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsReplies;
@@ -110,6 +113,13 @@ final class RepeatedCommands {
                         .forEach(job -> full.succeeds(new RememberedPush(
                                 job.lease(), new CallDigest(0, round), new QueueCommand.Push(OTHER, List.of(BODY))))));
         plain(round -> new Cancel(JOBS, List.of(ItemId.parse("1-" + (10 * round + 5)))));
+        ROUNDS.put(IfUnchanged.class, (full, round) -> {
+            List<QueuedItem> dead = deadLetters(full);
+            if (!dead.isEmpty()) {
+                Seen.Jobs seen = new Seen.Jobs(dead.stream().map(Seen.Job::of).toList());
+                full.succeeds(new IfUnchanged(seen, new QueueCommand.RetryItems(JOBS, seen.ids())));
+            }
+        });
         ROUNDS.put(Repair.class, (full, round) -> repair(full));
         ROUNDS.put(RetryFromStart.class, (full, round) -> {
             List<TakenItem> items = full.take(JOBS);
@@ -217,17 +227,22 @@ final class RepeatedCommands {
     }
 
     /** Dead letters come back with longer bodies. */
-    private static void repair(FullCluster full) {
+    /** Makes dead letters, and lists them. */
+    private static List<QueuedItem> deadLetters(FullCluster full) {
         full.settle(full.take(JOBS), lease -> Stream.of(failure(lease)));
-        if (full.client.call(new QueueCommand.Query.Items(
-                        JOBS, ItemFilter.ALL.in(ItemState.DEAD), Optional.empty(), BATCH, 0))
-                instanceof Outcome.Applied page) {
-            List<Repair.Target> jobs = ItemOps.ITEMS.decodeReply(page.reply()).items().stream()
-                    .map(job -> new Repair.Target(SeenJob.of(job), new byte[4_000]))
-                    .toList();
-            if (!jobs.isEmpty()) {
-                full.succeeds(new Repair(JOBS, Repair.Action.RETRY, jobs));
-            }
+        return full.client.call(new QueueCommand.Query.Items(
+                                JOBS, ItemFilter.ALL.in(ItemState.DEAD), Optional.empty(), BATCH, 0))
+                        instanceof Outcome.Applied page
+                ? ItemOps.ITEMS.decodeReply(page.reply()).items()
+                : List.of();
+    }
+
+    private static void repair(FullCluster full) {
+        List<Repair.Target> jobs = deadLetters(full).stream()
+                .map(job -> new Repair.Target(SeenJob.of(job), new byte[4_000]))
+                .toList();
+        if (!jobs.isEmpty()) {
+            full.succeeds(new Repair(JOBS, Repair.Action.RETRY, jobs));
         }
     }
 

@@ -25,6 +25,7 @@ import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.LogEntryCodec;
 import org.ftqueue.wire.queue.GroupOps;
+import org.ftqueue.wire.queue.ItemOps;
 import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.ManagementOps;
 import org.ftqueue.wire.queue.PushOps;
@@ -54,6 +55,9 @@ class SentCommandsIT {
             new Excuse(
                     "It only words a line of a log or of the shell. HeldGroupReportsTest sends it.",
                     GroupOps.GROUP_HOLD),
+            new Excuse(
+                    "It only narrows a command that is sent. The model of the queues and the console's tests send it.",
+                    ItemOps.IF_UNCHANGED),
             new Excuse("It sets a part of what set-limits sets, which is sent.", ManagementOps.CHANGE_LIMITS),
             new Excuse("The checks of work rely on a key that lasts for the whole history.", PushOps.FORGET_KEY),
             new Excuse(

@@ -60,20 +60,30 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
      * Ends ready, delayed and leased items, and leaves dead letters as they are. Answer: for each id the {@link ItemState} that the item
      * had, or none if it was not found.
      */
-    record Cancel(QueueRef queue, List<ItemId> ids) implements JobCommand {
+    record Cancel(QueueRef queue, List<ItemId> ids) implements JobCommand, OnIds {
         public Cancel {
             ids = CommandBounds.checked(ids);
+        }
+
+        @Override
+        public OnIds withIds(List<ItemId> others) {
+            return new Cancel(queue, others);
         }
     }
 
     /** As {@link RetryItems}, and drops the checkpoints, the progress and the remembered calls of the items that it retries. */
-    record RetryFromStart(QueueRef queue, List<ItemId> ids) implements JobCommand {
+    record RetryFromStart(QueueRef queue, List<ItemId> ids) implements JobCommand, OnIds {
 
         /** Most bytes of items with checkpoints, which must all be in the heap. More is {@link Reason#LIMIT_EXCEEDED}. */
         public static final int MAX_BYTES = 2 << 20;
 
         public RetryFromStart {
             ids = CommandBounds.checked(ids);
+        }
+
+        @Override
+        public OnIds withIds(List<ItemId> others) {
+            return new RetryFromStart(queue, others);
         }
     }
 
@@ -138,6 +148,18 @@ public sealed interface JobCommand extends QueueCommand.OnJob {
         /** Returns the ids of the jobs, in order. */
         public List<ItemId> ids() {
             return jobs.stream().map(job -> job.seen().id()).toList();
+        }
+    }
+
+    /**
+     * Applies a command only to what is still as it was seen. Answer: that of the command, in which a job that has changed has no state.
+     * A batch that has changed is {@link Reason#BATCH_CONFLICT}, and a queue with another id is {@link Reason#NO_SUCH_QUEUE}.
+     */
+    record IfUnchanged(Seen seen, QueueCommand command) implements JobCommand {
+        public IfUnchanged {
+            if (!seen.fits(command)) {
+                throw new IllegalArgumentException("the condition of if-unchanged does not fit its command");
+            }
         }
     }
 

@@ -258,9 +258,14 @@ public sealed interface QueueCommand {
      * Removes items of a queue, whatever their state, and dead letters of it. A worker that holds one loses its lease. Answer: for each
      * id the {@link ItemState} that the item had, or none if it was not found.
      */
-    record DeleteItems(QueueRef queue, List<ItemId> ids) implements QueueCommand {
+    record DeleteItems(QueueRef queue, List<ItemId> ids) implements OnIds {
         public DeleteItems {
             ids = CommandBounds.checked(ids);
+        }
+
+        @Override
+        public OnIds withIds(List<ItemId> others) {
+            return new DeleteItems(queue, others);
         }
     }
 
@@ -269,9 +274,14 @@ public sealed interface QueueCommand {
      * queue may be that one or the dead-letter queue. Other items stay as they are. Answer: as {@link DeleteItems}, with {@link
      * ItemState#DEAD} for each item that was returned. If one does not fit, nothing is done.
      */
-    record RetryItems(QueueRef queue, List<ItemId> ids) implements QueueCommand {
+    record RetryItems(QueueRef queue, List<ItemId> ids) implements OnIds {
         public RetryItems {
             ids = CommandBounds.checked(ids);
+        }
+
+        @Override
+        public OnIds withIds(List<ItemId> others) {
+            return new RetryItems(queue, others);
         }
     }
 
@@ -569,6 +579,19 @@ public sealed interface QueueCommand {
 
     /** Admits the records of {@link GroupCommand}, which are in another file. */
     sealed interface OnGroup extends QueueCommand permits GroupCommand {}
+
+    /** A command that names items of one queue, and answers the state that each had. */
+    sealed interface OnIds extends QueueCommand
+            permits DeleteItems, RetryItems, JobCommand.Cancel, JobCommand.RetryFromStart {
+        /** Returns the queue that has the items, or in which they have failed. */
+        QueueRef queue();
+
+        /** Returns the ids of the items, in the order of the answer. */
+        List<ItemId> ids();
+
+        /** Returns the same command for other items. */
+        OnIds withIds(List<ItemId> others);
+    }
 
     /** Admits the records of {@link JobCommand}, which are in another file. */
     sealed interface OnJob extends QueueCommand permits JobCommand {}

@@ -12,6 +12,7 @@ import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
@@ -24,6 +25,7 @@ import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Seen;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -41,37 +43,41 @@ class GoldenLongJobsTest {
     static Map<String, QueueCommand> commands() {
         QueueRef queue = QueueRef.of(Label.of("jobs"));
         List<ItemId> ids = List.of(ItemId.parse("3-1042"), ItemId.parse("1-7.9f3a1c2e"));
-        return Map.of(
-                "command-checkpoint",
-                Checkpoint.of(LEASE, "row", "7"),
-                "command-push-jobs",
-                new SqsCommands.PushJobs(
-                        Label.of("jobs"),
-                        "t",
-                        List.of(new QueueCommand.Push(QueueRef.of(Label.of("jobs")), List.of(Item.of(42)))),
-                        0),
-                "command-send-once",
-                new SendOnce(1042, 2, true),
-                "command-ack-and-keep",
-                new QueueCommand.AcknowledgeAndKeep(LEASE, Optional.of(Item.of("ok"))),
-                "command-ack-evicted",
-                new QueueCommand.AcknowledgeUnkept(LEASE, true),
-                "command-push-remembered",
-                new JobCommand.RememberedPush(
-                        LEASE,
-                        CallDigest.of(Item.of("mail"), 2),
-                        new QueueCommand.Push(QueueRef.of(1), List.of(Item.of(42)))),
-                "command-give-back-forgetting",
-                new QueueCommand.GiveBack(LEASE, QueueCommand.GiveBack.How.RELEASE, 5_000, "boom", true),
-                "command-cancel",
-                new Cancel(queue, ids),
-                "command-retry-from-start",
-                new RetryFromStart(queue, ids),
-                "command-repair",
-                new Repair(
-                        queue,
-                        Repair.Action.RETRY,
-                        List.of(new Repair.Target(new SeenJob(ids.get(0), 5, 6), Item.of(42)))));
+        return Map.ofEntries(
+                Map.entry("command-checkpoint", Checkpoint.of(LEASE, "row", "7")),
+                Map.entry(
+                        "command-push-jobs",
+                        new SqsCommands.PushJobs(
+                                Label.of("jobs"),
+                                "t",
+                                List.of(new QueueCommand.Push(QueueRef.of(Label.of("jobs")), List.of(Item.of(42)))),
+                                0)),
+                Map.entry("command-send-once", new SendOnce(1042, 2, true)),
+                Map.entry(
+                        "command-ack-and-keep", new QueueCommand.AcknowledgeAndKeep(LEASE, Optional.of(Item.of("ok")))),
+                Map.entry("command-ack-evicted", new QueueCommand.AcknowledgeUnkept(LEASE, true)),
+                Map.entry(
+                        "command-push-remembered",
+                        new JobCommand.RememberedPush(
+                                LEASE,
+                                CallDigest.of(Item.of("mail"), 2),
+                                new QueueCommand.Push(QueueRef.of(1), List.of(Item.of(42))))),
+                Map.entry(
+                        "command-give-back-forgetting",
+                        new QueueCommand.GiveBack(LEASE, QueueCommand.GiveBack.How.RELEASE, 5_000, "boom", true)),
+                Map.entry("command-cancel", new Cancel(queue, ids)),
+                Map.entry("command-retry-from-start", new RetryFromStart(queue, ids)),
+                Map.entry(
+                        "command-if-unchanged",
+                        new JobCommand.IfUnchanged(
+                                new Seen.Jobs(List.of(new Seen.Job(new SeenJob(ids.get(0), 5, 6), ItemState.DEAD))),
+                                new QueueCommand.DeleteItems(queue, ids.subList(0, 1)))),
+                Map.entry(
+                        "command-repair",
+                        new Repair(
+                                queue,
+                                Repair.Action.RETRY,
+                                List.of(new Repair.Target(new SeenJob(ids.get(0), 5, 6), Item.of(42))))));
     }
 
     @Test

@@ -63,6 +63,7 @@ import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.RememberedPushes;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
+import org.ftqueue.statemachine.queue.command.SeenChanges;
 import org.ftqueue.statemachine.queue.command.Takes;
 import org.ftqueue.statemachine.queue.command.Transactions;
 import org.ftqueue.statemachine.queue.delivery.DeliveryCursor;
@@ -171,6 +172,7 @@ public final class QueueStateMachine implements StateMachine {
         this.jobPushes = new JobPushes(queues, handlers, sqs);
         SqsDeletes deletes = new SqsDeletes(queues, sqs);
         this.receives = new SqsReceives(queues, handlers, cursor, takes, deliveries, deletes, sqs);
+        ItemCommands items = new ItemCommands(queues, pushes);
         handlers.set(List.of(
                 pushes.handlers(),
                 scheduled.handlers(),
@@ -185,7 +187,8 @@ public final class QueueStateMachine implements StateMachine {
                 new CheckpointCommands(queues, deliveries).handlers(),
                 new RememberedPushes(queues, handlers).handlers(),
                 new Pops(queues, pushes, cursor).handlers(),
-                new ItemCommands(queues, pushes).handlers(),
+                items.handlers(),
+                List.of(new SeenChanges(queues, items, handlers).handler()),
                 new GroupCommands(queues, pushes).handlers(),
                 new LostChunks(queues).handlers(),
                 new Transactions(queues, cursor, handlers, batches).handlers(),

@@ -26,6 +26,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
@@ -420,6 +421,8 @@ final class AccessRun {
         } else if (command instanceof QueueCommand.RetryItems retry) {
             return has(caller, Right.MANAGE, retry.queue())
                     && retry.ids().stream().allMatch(id -> mayRetry(caller, retry.queue(), id));
+        } else if (command instanceof IfUnchanged guarded) {
+            return may(caller, guarded.command());
         } else if (command instanceof Repair repair) {
             return may(
                     caller,

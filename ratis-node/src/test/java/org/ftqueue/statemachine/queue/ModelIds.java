@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.JobCommand.Repair;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.Seen;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
 import org.ftqueue.statemachine.queue.QueueModel.Found;
@@ -73,6 +76,24 @@ record ModelIds(QueueModel model, ModelState state, ModelQueue queue) {
             states.add(Optional.of(ItemState.DEAD));
         }
         return Expected.reply(ItemCodec.states(states));
+    }
+
+    /** An id that no queue has given takes the place of each job that has changed. */
+    Expected ifUnchanged(Seen.Jobs seen, QueueCommand.OnIds command) {
+        List<ItemId> ids = seen.jobs().stream()
+                .map(job -> model.find(queue, job.times().id())
+                        .filter(found -> found.state() == job.state())
+                        .map(found -> verdict(found, job.times(), Repair.Action.RETRY))
+                        .filter(verdict -> verdict != Repair.Verdict.GONE && verdict != Repair.Verdict.FAILED_AGAIN)
+                        .map(verdict -> job.times().id())
+                        .orElse(new ItemId(Integer.MAX_VALUE, 0, 0)))
+                .toList();
+        if (command instanceof QueueCommand.DeleteItems) {
+            return delete(ids);
+        }
+        return command instanceof JobCommand.Cancel
+                ? cancel(ids)
+                : retry(ids, command instanceof JobCommand.RetryFromStart);
     }
 
     Expected repair(Repair repair) {

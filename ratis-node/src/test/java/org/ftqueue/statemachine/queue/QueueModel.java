@@ -21,6 +21,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Cancel;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.JobCommand.RetryFromStart;
@@ -61,6 +62,7 @@ import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.Seen;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.CallOps;
@@ -274,6 +276,8 @@ public final class QueueModel {
             return on(delete.queue(), queue -> byIds(queue).delete(delete.ids()));
         } else if (command instanceof RetryItems retry) {
             return on(retry.queue(), queue -> byIds(queue).retry(retry.ids(), false));
+        } else if (command instanceof IfUnchanged guarded && guarded.command() instanceof QueueCommand.OnIds named) {
+            return on(named.queue(), queue -> byIds(queue).ifUnchanged((Seen.Jobs) guarded.seen(), named));
         } else if (command instanceof Repair repair) {
             return on(repair.queue(), queue -> byIds(queue).repair(repair));
         } else if (command instanceof RetryFromStart retry) {

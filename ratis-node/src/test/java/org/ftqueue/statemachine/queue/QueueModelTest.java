@@ -112,7 +112,7 @@ class QueueModelTest {
                         "RetryFromStart delayed",
                         "RetryFromStart dead")
                 .contains("RETRY CHANGED", "RETRY_FROM_START CHANGED", "DELETE_DEAD CHANGED", "DELETE_RETRYING CHANGED")
-                .contains("RETRY GONE", "RETRY FAILED_AGAIN", "RETRY OTHER_STATE")
+                .contains("IfUnchanged", "RETRY GONE", "RETRY FAILED_AGAIN", "RETRY OTHER_STATE")
                 .contains("call skipped", "call remembered", "call only pushed", "AcknowledgeAndKeep")
                 .contains("conversion goes on", "conversion ended")
                 .contains("dropped", "dead letters of others", "Items retrying")

@@ -272,7 +272,7 @@ public final class RandomCommands {
             return jobs.ofLongJob();
         }
         if (level.isAtLeast(Level.SEVENTH) && repairs.isNext()) {
-            return repairs.command();
+            return level.isAtLeast(Level.NINTH) && random.nextInt(4) == 0 ? repairs.ifUnchanged() : repairs.command();
         }
         if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
             QueueCommand command = level.isAtLeast(Level.NINTH) ? jobs.ofLevelNine(jobs.command()) : jobs.command();

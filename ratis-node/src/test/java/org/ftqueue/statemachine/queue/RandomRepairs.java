@@ -6,9 +6,13 @@ import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.JobCommand.Repair;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Seen;
 import org.ftqueue.api.SeenJob;
 
 /** The part of {@link RandomCommands} that repairs the failed jobs of the last listing that had any. */
@@ -58,6 +62,29 @@ final class RandomRepairs {
                                 ? new Repair.Target(seen)
                                 : new Repair.Target(seen, commands.items().get(0)))
                         .toList());
+    }
+
+    /** Returns a delete, a cancel or a retry of the jobs of a repair, mostly in the state in which they were listed. */
+    IfUnchanged ifUnchanged() {
+        Repair repair = command();
+        List<ItemId> ids = repair.ids();
+        return new IfUnchanged(
+                new Seen.Jobs(repair.jobs().stream()
+                        .map(job -> new Seen.Job(job.seen(), stateOf(job.seen().id())))
+                        .toList()),
+                commands.oneOf(List.<QueueCommand>of(
+                        new QueueCommand.DeleteItems(repair.queue(), ids),
+                        new QueueCommand.RetryItems(repair.queue(), ids),
+                        new JobCommand.RetryFromStart(repair.queue(), ids),
+                        new JobCommand.Cancel(repair.queue(), ids))));
+    }
+
+    private ItemState stateOf(ItemId id) {
+        return failed.stream()
+                .filter(job -> job.id().equals(id) && job.state() != ItemState.DONE && random.nextInt(8) > 0)
+                .map(QueuedItem::state)
+                .findFirst()
+                .orElse(ItemState.READY);
     }
 
     private SeenJob seen(ItemId other) {

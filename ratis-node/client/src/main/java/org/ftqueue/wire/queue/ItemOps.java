@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.DeleteItems;
@@ -56,6 +57,16 @@ public final class ItemOps {
             RepairCodec::decodeVerdicts,
             RepairCodec::growth,
             RepairCodec::text);
+
+    /** Its reply is that of its command. */
+    public static final Op<IfUnchanged, byte[]> IF_UNCHANGED = ROWS.add(new Op<>(
+            new Op.Id(0x58, "if-unchanged", Level.NINTH),
+            IfUnchanged.class,
+            IfUnchangedCodec::write,
+            IfUnchangedCodec::read,
+            reply -> reply,
+            guarded -> QueueOps.growth(guarded.command()),
+            (guarded, payload) -> QueueOps.describe(guarded.command(), payload)));
 
     public static final Op<Query.Items, ItemPage> ITEMS = ROWS.add(new Op<>(
             new Op.Id(0x4a, "items", THIRD),

@@ -117,8 +117,11 @@ public final class QueueOps {
         return op == null ? "malformed" : op.name();
     }
 
-    /** Returns the operations of a transaction, or else the command alone. */
+    /** Returns the operations of a transaction, the command of an if-unchanged, or else the command alone. */
     public static List<QueueCommand> steps(QueueCommand command) {
+        if (command instanceof JobCommand.IfUnchanged guarded) {
+            return List.of(guarded.command());
+        }
         return command instanceof Transaction transaction ? transaction.operations() : List.of(command);
     }
 

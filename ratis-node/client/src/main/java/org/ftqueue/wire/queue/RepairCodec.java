@@ -21,11 +21,7 @@ public final class RepairCodec {
                 .u8(repair.action().ordinal() + 1)
                 .u16(repair.jobs().size());
         for (Repair.Target job : repair.jobs()) {
-            SeenJob seen = job.seen();
-            ItemCodec.id(out, seen.id())
-                    .u64(seen.pushedAtMillis())
-                    .u64(seen.failedAtMillis())
-                    .bytes32(job.body());
+            seen(out, job.seen()).bytes32(job.body());
         }
     }
 
@@ -34,9 +30,15 @@ public final class RepairCodec {
     }
 
     private static Repair.Target target(WireReader in) {
-        return new Repair.Target(
-                new SeenJob(ItemCodec.id(in), in.i64("time of the push"), in.i64("time of the failure")),
-                in.bytes32("body", Item.MAX_BYTES));
+        return new Repair.Target(seen(in), in.bytes32("body", Item.MAX_BYTES));
+    }
+
+    static WireWriter seen(WireWriter out, SeenJob seen) {
+        return ItemCodec.id(out, seen.id()).u64(seen.pushedAtMillis()).u64(seen.failedAtMillis());
+    }
+
+    static SeenJob seen(WireReader in) {
+        return new SeenJob(ItemCodec.id(in), in.i64("time of the push"), in.i64("time of the failure"));
     }
 
     /** Returns the reply with these verdicts. */

@@ -79,6 +79,17 @@ public final class ItemCommands {
             return queue.tracked().stateOf(item);
         }
 
+        /** Returns its state in a listing of the command's queue. */
+        ItemState state() {
+            return isDeadLetter() ? ItemState.DEAD : stateInItsQueue();
+        }
+
+        /** Returns the time of its last failure, or 0. */
+        long failedAtMillis() {
+            StoredFailure failure = item.extras().failure();
+            return failure == null ? 0 : failure.atMillis();
+        }
+
         /** Returns the queue to which a retry moves it; null if it stays where it is. */
         @Nullable
         QueueRef retryTarget() {
@@ -193,7 +204,7 @@ public final class ItemCommands {
             if (found == null) {
                 states.add(Optional.empty());
             } else {
-                states.add(Optional.of(found.isDeadLetter() ? ItemState.DEAD : found.stateInItsQueue()));
+                states.add(Optional.of(found.state()));
                 effect.accept(found);
             }
         }

@@ -84,7 +84,7 @@ record Repairs(QueueTable queues, ItemCommands items) {
             return Repair.Verdict.GONE;
         }
         StoredFailure failure = found.item().extras().failure();
-        if ((failure == null ? 0 : failure.atMillis()) != seen.failedAtMillis()) {
+        if (found.failedAtMillis() != seen.failedAtMillis()) {
             return Repair.Verdict.FAILED_AGAIN;
         }
         boolean inState = action == Repair.Action.DELETE_RETRYING
