@@ -4,15 +4,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import org.ftqueue.api.ItemFilter;
-import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
-import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.SeenJob;
+import org.ftqueue.api.Seen;
 import org.ftqueue.observe.failure.Cause;
 import org.ftqueue.observe.failure.FailureGroup;
 import org.ftqueue.observe.failure.FailureSource;
@@ -32,22 +29,12 @@ final class CauseChange {
      * What is done to the jobs.
      *
      * @param participle also names their number in JSON
-     * @param changes    the states in which the command changes a job
      */
-    record Action(
-            String verb,
-            String participle,
-            Set<ItemState> changes,
-            BiFunction<QueueRef, List<ItemId>, QueueCommand> command) {
-        static final Action DELETE =
-                new Action("delete", "deleted", Set.of(ItemState.values()), QueueCommand.DeleteItems::new);
+    record Action(String verb, String participle, boolean fromStart) {
+        static final Action DELETE = new Action("delete", "deleted", false);
 
         static Action retry(boolean fromStart) {
-            return new Action(
-                    "retry",
-                    "retried",
-                    Set.of(ItemState.DEAD, ItemState.DELAYED),
-                    fromStart ? JobCommand.RetryFromStart::new : QueueCommand.RetryItems::new);
+            return new Action("retry", "retried", fromStart);
         }
     }
 
@@ -57,13 +44,9 @@ final class CauseChange {
     private final Operations operations;
     private long changed;
 
-    /** Whether the cluster compares each job with its listing. */
-    private final boolean deletesOnlySeen;
-
     CauseChange(Invocation shell, Action action) {
         this.shell = shell;
         this.action = action;
-        this.deletesOnlySeen = action.equals(Action.DELETE);
         this.work = new PartialWork(shell);
         this.operations = work.operations();
     }
@@ -90,49 +73,33 @@ final class CauseChange {
 
     private void change(FailureGroup group, FailureSource source, ItemFilter filter, Progress progress) {
         QueueRef queue = QueueRef.of(group.queue());
-        int mostIds = IdSteps.mostIds(
-                ids -> deletesOnlySeen
-                        ? deletion(
-                                queue,
-                                source,
-                                ids.stream().map(id -> new SeenJob(id, 0, 0)).toList())
-                        : action.command().apply(queue, ids),
-                shell,
-                operations);
+        int mostIds = ListedJobs.mostInOneRequest(jobs -> request(queue, source, jobs), shell, operations);
         new ItemListing(operations::readNow, group.in(source).count(), Cause.BODY_BYTES)
                 .withFullPages()
                 .list(queue, source.limit(filter), group.selection(source)::has, jobs -> {
                     IdSteps.sendUntilFull(
-                            jobs.stream().map(SeenJob::of).toList(), mostIds, step -> send(queue, source, step));
+                            jobs.stream().map(Seen.Job::of).toList(), mostIds, step -> send(queue, source, step));
                     progress.reached(changed);
                 });
     }
 
-    private static Repair deletion(QueueRef queue, FailureSource source, List<SeenJob> jobs) {
-        return new Repair(
-                queue, source.deletion(), jobs.stream().map(Repair.Target::new).toList());
+    private QueueCommand request(QueueRef queue, FailureSource source, List<Seen.Job> jobs) {
+        return action.equals(Action.DELETE)
+                ? new Repair(
+                        queue,
+                        source.deletion(),
+                        jobs.stream().map(job -> new Repair.Target(job.times())).toList())
+                : ListedJobs.retry(queue, jobs, action.fromStart());
     }
 
-    private void send(QueueRef queue, FailureSource source, List<SeenJob> jobs) {
-        if (deletesOnlySeen) {
-            byte[] reply = operations
-                    .changeAnew(deletion(queue, source, jobs))
-                    .applied()
-                    .reply();
-            changed += Collections.frequency(ItemOps.REPAIR.decodeReply(reply), Repair.Verdict.CHANGED);
-            return;
-        }
-        sendIds(queue, jobs.stream().map(SeenJob::id).toList());
-    }
-
-    private void sendIds(QueueRef queue, List<ItemId> ids) {
-        byte[] reply = operations
-                .changeAnew(action.command().apply(queue, ids))
-                .applied()
-                .reply();
-        changed += ItemOps.RETRY.decodeReply(reply).stream()
-                .flatMap(Optional::stream)
-                .filter(action.changes()::contains)
-                .count();
+    private void send(QueueRef queue, FailureSource source, List<Seen.Job> jobs) {
+        QueueCommand command = request(queue, source, jobs);
+        byte[] reply = operations.changeAnew(command).applied().reply();
+        changed += command instanceof Repair
+                ? Collections.frequency(ItemOps.REPAIR.decodeReply(reply), Repair.Verdict.CHANGED)
+                : ItemOps.RETRY.decodeReply(reply).stream()
+                        .flatMap(Optional::stream)
+                        .filter(Set.of(ItemState.DEAD, ItemState.DELAYED)::contains)
+                        .count();
     }
 }

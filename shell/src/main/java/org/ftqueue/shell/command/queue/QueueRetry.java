@@ -14,6 +14,7 @@ import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Seen;
 import org.ftqueue.shell.command.queue.repair.NewBody;
 import org.ftqueue.shell.command.queue.repair.RetryNotes;
 import org.ftqueue.shell.environment.ExitCode;
@@ -162,7 +163,8 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         Retries(QueueRef queue, Invocation shell, Operations operations) {
             this.queue = queue;
             this.operations = operations;
-            this.mostIds = IdSteps.mostIds(ids -> request(queue, ids), shell, operations);
+            this.mostIds =
+                    ListedJobs.mostInOneRequest(jobs -> ListedJobs.retry(queue, jobs, fromStart), shell, operations);
             this.listing = new ItemListing(operations::readNow, Long.MAX_VALUE, 0);
         }
 
@@ -172,11 +174,11 @@ final class QueueRetry extends ShellCommand implements DashedWords {
                     filter,
                     wanted,
                     items -> IdSteps.sendUntilFull(
-                            items.stream().map(QueuedItem::id).toList(), mostIds, this::retry));
+                            items.stream().map(Seen.Job::of).toList(), mostIds, this::retry));
         }
 
-        private void retry(List<ItemId> ids) {
-            var done = operations.changeAnew(request(queue, ids));
+        private void retry(List<Seen.Job> jobs) {
+            var done = operations.changeAnew(ListedJobs.retry(queue, jobs, fromStart));
             last = Optional.of(done);
             List<Optional<ItemState>> before =
                     ItemOps.RETRY.decodeReply(done.applied().reply());
