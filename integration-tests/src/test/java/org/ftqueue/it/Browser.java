@@ -87,6 +87,11 @@ public final class Browser implements AutoCloseable {
         load("Page.reload", "");
     }
 
+    /** Runs statements that make the browser load a page, and returns when that is there. */
+    public void loadBy(String statements) throws Exception {
+        load("Runtime.evaluate", "\"expression\":\"" + escaped(statements) + "\"");
+    }
+
     private void load(String method, String parameters) throws Exception {
         loaded = new CompletableFuture<>();
         command(method, parameters);
@@ -106,6 +111,17 @@ public final class Browser implements AutoCloseable {
         command(
                 "Emulation.setEmulatedMedia",
                 "\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\"" + scheme + "\"}]");
+    }
+
+    /** Sends a mouse event at a point of the window: {@code mouseMoved}, {@code mousePressed} or {@code mouseReleased}. */
+    public void mouse(String type, int x, int y) throws Exception {
+        String button = type.equals("mouseMoved") ? "" : ",\"button\":\"left\",\"clickCount\":1";
+        command("Input.dispatchMouseEvent", "\"type\":\"" + type + "\",\"x\":" + x + ",\"y\":" + y + button);
+    }
+
+    /** From now on, accepts the certificates of a test's own CA, and any other. */
+    public void acceptAnyCertificate() throws Exception {
+        command("Security.setIgnoreCertificateErrors", "\"ignore\":true");
     }
 
     /** Writes a picture of the window as a PNG file. */

@@ -7,11 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueDetails;
@@ -38,7 +40,7 @@ final class ConsoleJson {
     /** As in the alert {@code FtqueueJobsFail}. */
     private static final double FAILING_RATIO = 0.25;
 
-    /** Most important first: what is stuck; what fails; what has waited for long, by age; what holds much, by its magnitude; then as they were made. */
+    /** Most important first: what is stuck; what fails; what has waited for long, by age; what holds much, by its magnitude; what is busy; then as they were made. */
     private static final Comparator<Ranked> ORDER = Comparator.comparing((Ranked queue) -> queue.details()
                     .traffic()
                     .diagnosis()
@@ -50,6 +52,7 @@ final class ConsoleJson {
                             ? 0
                             : queue.details().oldestReadyMillis())
             .thenComparingInt(queue -> Long.SIZE - Long.numberOfLeadingZeros(held(queue.details())))
+            .thenComparing(queue -> queue.details().traffic().jobs().attempts().count() > 0)
             .reversed()
             .thenComparingInt(queue -> queue.details().summary().id());
 
@@ -71,12 +74,19 @@ final class ConsoleJson {
      * @param patience as for {@link Health#of}
      * @param queues   those in the caller's sight
      * @param space    that these queues take
+     * @param unreachable the members that do not answer this node's probes
      */
-    static String of(NodeState state, Duration patience, QueueOverview queues, NodeSpace space, Sight sight) {
+    static String of(
+            NodeState state,
+            Duration patience,
+            QueueOverview queues,
+            NodeSpace space,
+            Sight sight,
+            Set<NodeId> unreachable) {
         return JsonText.object(json -> {
             ConsoleJson console = new ConsoleJson(json, state.status(), patience.toMillis(), sight);
             console.caller();
-            console.node(Health.of(state, patience));
+            console.node(Health.of(state, patience), unreachable);
             console.space(space);
             console.queues(queues);
         });
@@ -93,7 +103,7 @@ final class ConsoleJson {
         json.writeEndObject();
     }
 
-    private void node(Health health) throws IOException {
+    private void node(Health health, Set<NodeId> unreachable) throws IOException {
         json.writeStringField("cluster", node.cluster());
         json.writeStringField("node", node.id().value());
         json.writeStringField("version", node.version());
@@ -122,7 +132,11 @@ final class ConsoleJson {
             json.writeStartObject();
             json.writeStringField("id", peer.id().value());
             json.writeNumberField("lastHeardMillis", peer.lastHeardMillis());
-            json.writeBooleanField("silent", peer.lastHeardMillis() > patienceMillis);
+            json.writeBooleanField(
+                    "silent",
+                    peer.lastHeardMillis() < 0
+                            ? unreachable.contains(peer.id())
+                            : peer.lastHeardMillis() > patienceMillis);
             json.writeStringField("binary", peer.endpoints().binary());
             JsonText.optional(json, "http", peer.endpoints().http());
             json.writeEndObject();
@@ -169,6 +183,7 @@ final class ConsoleJson {
         json.writeNumberField("items", sight.isAll() ? node.items() : all.itemCount());
         QueueJson.traffic(json, all.traffic());
         QueueJson.outcomes(json, all.jobs().outcomes());
+        json.writeNumberField("stuckQueues", all.stuckCount());
         json.writeNumberField("failingSchedules", all.jobs().failingSchedules());
         json.writeNumberField("unfinishedBatches", all.jobs().unfinishedBatches());
         json.writeNumberField("blockedBatches", all.jobs().blockedBatches());

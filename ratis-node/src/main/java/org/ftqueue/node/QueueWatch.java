@@ -47,6 +47,7 @@ final class QueueWatch {
     private long sampleNanos;
 
     private final PerSight<QueueOverview> overviews;
+    private final MemberProbes probes;
     private final PerSight<NodeSpace> spaces;
 
     /**
@@ -74,6 +75,7 @@ final class QueueWatch {
                 SHORTEST_NANOS,
                 sight ->
                         sight.isAll() ? replica.queueOverview(MOST_QUEUES) : replica.queueOverview(MOST_QUEUES, sight));
+        this.probes = new MemberProbes(view, clock);
         this.spaces = new PerSight<>(clock, SHORTEST_NANOS, this::spaceOf);
         replica.jobMeter().enable();
     }
@@ -170,7 +172,13 @@ final class QueueWatch {
     /** What {@code /console.json} says. */
     String console(Sight sight) {
         NodeState node = view.state();
-        return ConsoleJson.of(node, patience, overview(sight), sight.isAll() ? node.space() : spaces.get(sight), sight);
+        return ConsoleJson.of(
+                node,
+                patience,
+                overview(sight),
+                sight.isAll() ? node.space() : spaces.get(sight),
+                sight,
+                probes.unreachable());
     }
 
     /** Returns what {@code /history.json} says of a queue, or of {@link QueueHistory#ALL_QUEUES}. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -83,7 +84,8 @@ class ConsoleJsonTest {
                         TRAFFIC,
                         new JobFigures(QueueOutcomes.NONE, 0, 0, 0, 0)),
                 node().space(),
-                Sight.ALL);
+                Sight.ALL,
+                Set.of());
     }
 
     @Test

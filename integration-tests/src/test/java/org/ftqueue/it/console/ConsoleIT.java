@@ -37,6 +37,7 @@ import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.it.Browser;
 import org.ftqueue.it.Scenario;
 import org.ftqueue.it.process.SharedCluster;
+import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.wire.queue.JobOps;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -168,7 +169,7 @@ class ConsoleIT {
                 .contains(MARKUP + "\\u202e" + "W".repeat(70), "without a group");
         page.assertFitsEveryWindow("groups");
         page.enter("#group-search", "t7");
-        page.await("#groups tbody th", "t7");
+        page.await("#group-figures", "Ready2");
     }
 
     @Test
@@ -214,7 +215,7 @@ class ConsoleIT {
         page.click(ids.get(8).toString());
         page.click("#item-delete", "Delete");
         page.await(OUTCOME, "Deleted 1 item.");
-        page.await("#item-news", "no longer kept");
+        page.await("#trouble", "no longer kept");
         assertThat(stateOf(emails, ids.get(8))).isEmpty();
 
         // Cancel a scheduled one.
@@ -243,7 +244,7 @@ class ConsoleIT {
 
         // Who holds what?
         page.click("Workers");
-        page.await("#workers", "web-2:815");
+        page.await("#workers a", ids.get(52).toString());
         assertThat(page.texts("#workers tbody th"))
                 .containsSequence(
                         "web-1:4711 holds 2 items",
@@ -286,7 +287,7 @@ class ConsoleIT {
         page.select(ids.get(1));
         client.delete(bulk, List.of(ids.get(1))).join();
         page.click("Retry 2");
-        page.await(OUTCOME, "Retried 1 item. Not there any more: 1 item.");
+        page.await(OUTCOME, "Retried 1 item. Left alone, because changed or gone meanwhile: 1 item.");
         page.click("Retry all");
         page.await(OUTCOME, "Retried 236 items.");
 
@@ -304,7 +305,7 @@ class ConsoleIT {
                 .join();
         page.open(address + "#token=ftqtoken_00&queue=full&state=dead");
 
-        page.await(LIST_NEWS, "This is not the token of this node");
+        page.await("#secret-news", "This is not the token of this node");
         page.click("Pause queue");
         page.await(OUTCOME, "Refused, and nothing was changed");
         page.enter("#secret", address + token);
@@ -404,6 +405,8 @@ class ConsoleIT {
         page.enter("#filter", "nt-11");
         page.await("#queues th", "tenant-119");
         assertThat(page.texts("#queues th a")).hasSize(11);
+        push(QueueRef.of(queues.get(119)), PushOptions.NONE, mails(7));
+        page.await("#queues td a[href*=tenant-119]", "7");
         // The node ranks its queues once a second.
         page.await("#space tbody tr:nth-child(5)", "");
         assertThat(page.texts("#space tbody th")).hasSize(10);
@@ -413,7 +416,7 @@ class ConsoleIT {
         page.await("#queues th", "tenant-119");
 
         queues.stream()
-                .map(id -> client.destroy(QueueRef.of(id), true))
+                .map(id -> client.destroy(QueueRef.of(id), false))
                 .toList()
                 .forEach(CompletableFuture::join);
     }
@@ -455,7 +458,6 @@ class ConsoleIT {
         client.removeSchedule("failing").join();
         client.removeSchedule("report").join();
         client.destroy(ticks, false).join();
-        page.click("Refresh");
         page.await("#schedules-news", "No schedule");
     }
 
@@ -507,7 +509,7 @@ class ConsoleIT {
         page.click("Push anyway");
         page.await("#batches tr", "finished9 done, 1 failed, 0 pendingpushed");
         page.click("Remove");
-        page.await("#batches-news", "there is no batch");
+        page.await("#trouble", "there is no batch");
     }
 
     @Test
@@ -548,10 +550,57 @@ class ConsoleIT {
         page.enter("#search", ids.get(0).queueId() + "-999");
         page.await("#id-news", "never given");
         page.enter("#search", ids.get(1).toString());
+        page.await(LIST_NEWS, "1 item,");
+        page.click("Ready");
         page.click("#id-news a", ids.get(1).toString());
         page.await("#result", MARKUP + "\\u001b" + "W".repeat(300));
         assertThat(page.texts("#item-actions button")).isEmpty();
         page.assertFitsEveryWindow("result");
+    }
+
+    @Test
+    void aFollowerShowsADeadMemberAndWithoutAMajorityStillItsWorkers() throws Exception {
+        TestCluster cluster = SCENARIO.cluster();
+        NodeId leader = cluster.awaitLeader();
+        NodeId shown = cluster.followers().get(0);
+        NodeId dead = cluster.followers().get(1);
+        page.open("http://" + cluster.httpAddress(shown) + "/"
+                + ConsoleToken.read(cluster.dataOf(shown)).fragment());
+        page.run("(await find('#nodes a', '" + dead + "')).focus();");
+
+        cluster.terminate(dead);
+        page.await("#problems", "Node " + dead + " does not answer");
+        page.await("#nodes tr:has(:focus)", "does not answer");
+        page.assertFitsEveryWindow("dead-member");
+        cluster.terminate(leader);
+        page.click("Workers");
+
+        page.await("#workers-news", "The workers at " + leader + " are missing");
+        page.await("#problems", "Node " + leader + " does not answer");
+        cluster.heal();
+    }
+
+    /** Tells the page that a queue beyond its table is stuck, which takes a minute. {@code DiagnosisTest} has the node's count. */
+    @Test
+    void theStuckQueuesAreCountedAndListed() throws Exception {
+        create("standing");
+        create("moving");
+        page.open(address + token + "&view=batches");
+        page.run("""
+                const real = fetch;
+                window.fetch = async (target, options) => {
+                  const json = await (await real(target, options)).json();
+                  if (target.startsWith('console.json')) Object.assign(json, { stuckQueues: 1, queues: [], others: { ...json.others, count: 2 } });
+                  json.queues?.forEach(queue => { queue.diagnosis = { cause: 'running', stuck: queue.label === 'standing' }; });
+                  return Response.json(json);
+                };
+                """);
+
+        page.await("#problems", "Stuck queues: 1.");
+        page.click("#problems a[href*=stuck]", "Show them");
+
+        page.await("#queues .badge", "stuck: running");
+        assertThat(page.texts("#queues th a")).containsExactly("standing");
     }
 
     /** Tells the page another level. {@code ItemPagesTest} has the node's refusals. */

@@ -184,10 +184,7 @@ class ConsoleJobsIT {
         page.assertFitsEveryWindow("busy-worker");
 
         client.close();
-        Awaitility.await().until(() -> {
-            page.click("#workers-refresh", "Refresh");
-            return page.await("#workers-news", " connected, ").startsWith("No worker");
-        });
+        page.await("#workers-news", "No worker connected");
         assertThat(page.texts("#workers .holder")).noneMatch(heading -> heading.contains("holds no item"));
     }
 
@@ -207,6 +204,7 @@ class ConsoleJobsIT {
         assertThat(page.await("#causes .cause", "queue hooks")).startsWith(MARKUP);
         page.assertFitsEveryWindow("failures");
 
+        page.stopUpdates();
         // After the count, one job runs again, one fails again, and one fails for the first time.
         List<ItemId> again = items(feeds, ItemState.DEAD).stream()
                 .limit(2)
@@ -297,9 +295,8 @@ class ConsoleJobsIT {
         page.enter("#repair-body", body);
         page.await(OUTCOME, "has run again or is gone");
         assertThat(page.run("return (await find('#repair-body', '')).value;")).isEqualTo(body);
-        page.reload();
-        page.click("Edit and retry");
-        page.enter("#repair-body", body);
+        page.await("#failure-reason", "again");
+        page.click("Retry with this body");
 
         page.await(OUTCOME, "with the new body");
         page.await("#body", "Köln");
@@ -339,7 +336,7 @@ class ConsoleJobsIT {
         report(lease, 20_000);
         page.await("#items progress[value='20000']", "");
         page.assertFitsEveryWindow("running");
-        page.await("#headline", "Failing–");
+        page.await("#headline", "Failed–");
         page.click("#items a", "acme");
         assertThat(page.run("return document.activeElement.tagName;")).isEqualTo("H2");
         page.click(id.toString());
@@ -360,6 +357,7 @@ class ConsoleJobsIT {
         assertThat(page.texts("#steps, #item-progress progress")).isEmpty();
 
         take(imports, 1);
+        page.await("#item-record", "Stateleased");
         page.click("Cancel job");
         page.await(OUTCOME, "Cancelled 1 item. May still be running");
         page.await("#item-record", "Statecancelled");
@@ -376,12 +374,13 @@ class ConsoleJobsIT {
         page.open(address + "#token=ftqtoken_00&queue=private");
 
         page.await("#headline", "1 dead");
-        page.await("#overview-news", "not the token");
+        page.await("#secret-news", "not the token");
         assertThat((String) page.run("return document.body.innerText + await (await fetch('console.json')).text();"))
                 .doesNotContain("secret");
 
         page.enter("#secret", token);
         page.await("#items .task", "secret_task");
         assertThat(page.await("main", "")).doesNotContain("NaN", "undefined");
+        page.await("#caller", "Signed in with the node's token");
     }
 }

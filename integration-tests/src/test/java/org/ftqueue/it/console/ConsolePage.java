@@ -27,6 +27,9 @@ final class ConsolePage implements AutoCloseable {
             window.clicks = 0;
             addEventListener('click', () => clicks++, true);
             window.confirm = text => { window.question = text; clicks++; return consent; };
+            window.requests = 0;
+            const send = fetch;
+            window.fetch = (...request) => { requests++; return send(...request).finally(() => requests--); };
             window.shown = selector => [...document.querySelectorAll(selector)].filter(each => each.getClientRects().length);
             window.until = async (what, look) => {
               for (const end = Date.now() + 40000; !look(); await new Promise(again => setTimeout(again, 20))) {
@@ -46,9 +49,12 @@ final class ConsolePage implements AutoCloseable {
             """;
 
     private final Browser browser;
+    private int pointerX;
+    private int pointerY;
 
     ConsolePage() throws Exception {
         browser = new Browser(HELP);
+        browser.acceptAnyCertificate();
     }
 
     /** Opens the address in a wide, light window. */
@@ -81,6 +87,63 @@ final class ConsolePage implements AutoCloseable {
                 element.focus();
                 await settled(() => element.click());
                 """.formatted(quoted(selector), quoted(text)));
+    }
+
+    /** Clicks a button that loads the page again. */
+    void clickForNewPage(String text) throws Exception {
+        await("button", text);
+        assertNoFault();
+        browser.loadBy("shown('button').find(each => each.textContent === " + quoted(text) + ").click();");
+    }
+
+    /** Chooses a text file in a file field. */
+    void choose(String selector, Path file) throws Exception {
+        run("""
+                const [field, chosen] = [await find(%s, ''), new DataTransfer()];
+                chosen.items.add(new File([%s], 'chosen'));
+                field.files = chosen.files;
+                field.dispatchEvent(new Event('change'));
+                """.formatted(quoted(selector), quoted(Files.readString(file))));
+    }
+
+    /** Unticks "Live", so that the page keeps what it shows. */
+    void stopUpdates() throws Exception {
+        click("#live", "");
+    }
+
+    /** Waits until the node has answered all that the page has asked. */
+    void awaitNoRequest() throws Exception {
+        run("await until('end of the requests', () => !requests);");
+    }
+
+    /** Scrolls to an element, and moves the mouse to its middle. */
+    void pointAt(String selector) throws Exception {
+        List<?> point = (List<?>) run("""
+                const element = await find(%s, '');
+                element.scrollIntoView({ block: 'center' });
+                const { x, y, width, height } = element.getBoundingClientRect();
+                return [x + width / 2, y + height / 2].map(Math.round);
+                """.formatted(quoted(selector)));
+        pointerX = (Integer) point.get(0);
+        pointerY = (Integer) point.get(1);
+        browser.mouse("mouseMoved", pointerX, pointerY);
+    }
+
+    /** Clicks whatever is under the mouse now. */
+    void pressMouse() throws Exception {
+        browser.mouse("mousePressed", pointerX, pointerY);
+        browser.mouse("mouseReleased", pointerX, pointerY);
+    }
+
+    /** Returns the key of the row under the mouse. */
+    Object pointedRow() throws Exception {
+        return run("return String(document.elementFromPoint(%d, %d).closest('tr')?.dataset.key);"
+                .formatted(pointerX, pointerY));
+    }
+
+    /** Waits until no element that matches the selector is displayed. */
+    void awaitNone(String selector) throws Exception {
+        run("await until('end of ' + %1$s, () => !shown(%1$s).length);".formatted(quoted(selector)));
     }
 
     /** Returns the clicks since the page was loaded. The answer to a question is a click too. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.BatchInfo.State;
+import org.ftqueue.api.JobCommand.IfUnchanged;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
@@ -54,15 +55,19 @@ final class BatchPages {
     }
 
     static void close(ConsoleCall call) {
-        ItemPages.change(call, new QueueCommand.CloseBatch(name(call)));
+        change(call, new QueueCommand.CloseBatch(name(call)));
     }
 
     static void closeAlways(ConsoleCall call) {
-        ItemPages.change(call, new QueueCommand.CloseBatchAlways(name(call)));
+        change(call, new QueueCommand.CloseBatchAlways(name(call)));
     }
 
     static void remove(ConsoleCall call) {
-        ItemPages.change(call, new QueueCommand.RemoveBatch(name(call)));
+        change(call, new QueueCommand.RemoveBatch(name(call)));
+    }
+
+    private static void change(ConsoleCall call, QueueCommand command) {
+        ItemPages.change(call, new IfUnchanged(SeenText.batch(call.request().parameter("seen")), command));
     }
 
     private static Label name(ConsoleCall call) {
@@ -84,6 +89,7 @@ final class BatchPages {
         json.writeStartObject();
         json.writeStringField("name", batch.name().toString());
         json.writeStringField("state", batch.state().word());
+        json.writeStringField("seen", SeenText.of(batch));
         json.writeNumberField("pending", batch.pending());
         json.writeNumberField("done", batch.done());
         json.writeNumberField("failed", batch.failed());

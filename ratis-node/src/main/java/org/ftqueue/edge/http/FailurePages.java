@@ -12,7 +12,6 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuedItem;
-import org.ftqueue.api.SeenJob;
 import org.ftqueue.observe.failure.Cause;
 import org.ftqueue.observe.failure.Counted;
 import org.ftqueue.observe.failure.FailureGroup;
@@ -24,7 +23,7 @@ import org.ftqueue.wire.queue.ItemOps;
 
 /**
  * Answers the console's requests for failed jobs. Each reads one page of a listing, so the node keeps nothing between them; the browser
- * adds up the pages, and changes jobs by their ids.
+ * adds up the pages, and changes the jobs that it has seen.
  */
 final class FailurePages {
     private FailurePages() {}
@@ -75,7 +74,7 @@ final class FailurePages {
                     List<QueuedItem> jobs =
                             page.items().stream().filter(selection::has).toList();
                     writeTexts(json, "ids", jobs.stream().map(QueuedItem::id).toList());
-                    writeTexts(json, "seen", jobs.stream().map(SeenJob::of).toList());
+                    writeTexts(json, "seen", jobs.stream().map(SeenText::of).toList());
                     writeReasons(json, jobs);
                     JsonText.optional(json, "next", page.next());
                 }));

@@ -61,7 +61,9 @@ final class GroupPages {
     }
 
     private static void step(ConsoleCall call, GroupCommand command) {
-        call.submit(command, outcome -> call.end(outcome, reply -> Page.json(json(GroupCodec.decodeStep(reply)))));
+        call.submit(
+                ItemPages.ofSeenQueue(call, command),
+                outcome -> call.end(outcome, reply -> Page.json(json(GroupCodec.decodeStep(reply)))));
     }
 
     private static String json(GroupStep step) {

@@ -6,6 +6,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.Sight;
 import org.ftqueue.edge.Listener;
 import org.ftqueue.env.Connection;
@@ -23,7 +24,7 @@ public final class HttpServer implements Listener {
      * Each connection may hold a page that its client does not read. A body is at most an edited item. The idle time is above the usual
      * scrape intervals, so that Prometheus keeps its connection.
      */
-    static final HttpLimits LIMITS = new HttpLimits(64, ItemPages.MOST_BYTES, 120_000);
+    static final HttpLimits LIMITS = new HttpLimits(64, Item.MAX_BYTES, 120_000, 120_000, 0, 4L * Item.MAX_BYTES);
 
     private static final int THREADS = 2;
 

@@ -10,7 +10,6 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.QueuedItem;
-import org.ftqueue.api.SeenJob;
 import org.ftqueue.wire.TaskName;
 
 /** Writes items for the console. A body is Base64, so that the page gets its exact bytes. Thread-safe. */
@@ -24,9 +23,6 @@ final class ItemJson {
             for (QueuedItem item : page.items()) {
                 json.writeStartObject();
                 fields(json, item, mostBytes);
-                if (whole && (item.failure().isPresent() || item.state() == ItemState.DEAD)) {
-                    json.writeStringField("seen", SeenJob.of(item).toString());
-                }
                 if (whole) {
                     attributes(json, item.attributes());
                     checkpoints(json, item.checkpoints());
@@ -38,7 +34,7 @@ final class ItemJson {
         });
     }
 
-    /** Returns the state that each item of a command had; null for an item that was not found. */
+    /** Returns the state that each item of a command had; null for an item that was left alone. */
     static String of(List<Optional<ItemState>> states) {
         return JsonText.object(json -> {
             json.writeArrayFieldStart("states");
@@ -53,6 +49,7 @@ final class ItemJson {
         json.writeStringField("id", item.id().toString());
         json.writeStringField("queue", item.queue().toString());
         json.writeStringField("state", item.stateWord());
+        json.writeStringField("seen", SeenText.of(item));
         json.writeNumberField("deliveries", item.deliveries());
         JsonText.optional(json, "group", item.group());
         JsonText.optional(json, "pushedAt", item.pushedAt());

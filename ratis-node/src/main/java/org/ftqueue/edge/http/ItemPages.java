@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
@@ -30,7 +31,7 @@ final class ItemPages {
     /** Most bytes that are shown of one item. */
     static final int MOST_BYTES = 65_536;
 
-    /** Most items of one page. Their ids fit the request line of a command. */
+    /** Most items of one page. */
     static final int MOST_ITEMS = 200;
 
     /** Bytes of each body in a list. */
@@ -42,6 +43,7 @@ final class ItemPages {
     private record Route(String method, Consumer<ConsoleCall> handler) {}
 
     private static final Map<String, Route> ROUTES = Map.ofEntries(
+            get("/caller", ItemPages::caller),
             get("/queue", ItemPages::queue),
             get("/queues", ItemPages::queues),
             get("/items", call -> items(call, Optional.empty())),
@@ -63,12 +65,11 @@ final class ItemPages {
             post("/close-batch-always", BatchPages::closeAlways),
             post("/remove-batch", BatchPages::remove),
             post("/keep-done", ItemPages::keepDone),
-            post("/delete-items", ItemPages::delete),
-            post("/retry-items", ItemPages::retry),
-            post("/retry-from-start", ItemPages::retryFromStart),
-            post("/repair-item", RepairPages::repair),
-            post("/delete-failed", RepairPages::delete),
-            post("/cancel-items", ItemPages::cancel),
+            post("/delete-items", call -> JobChangePages.change(call, QueueCommand.DeleteItems::new)),
+            post("/retry-items", call -> JobChangePages.change(call, QueueCommand.RetryItems::new)),
+            post("/retry-from-start", call -> JobChangePages.change(call, JobCommand.RetryFromStart::new)),
+            post("/cancel-items", call -> JobChangePages.change(call, JobCommand.Cancel::new)),
+            post("/repair-item", JobChangePages::repair),
             get("/failures", FailurePages::causes),
             get("/failed-items", FailurePages::jobs),
             get("/failed-ids", FailurePages::ids),
@@ -107,6 +108,12 @@ final class ItemPages {
         return Objects.requireNonNull(ROUTES.get(path));
     }
 
+    /** Answers the name of the caller's key; an empty one for the token. */
+    private static void caller(ConsoleCall call) {
+        call.end(Page.json(JsonText.object(
+                json -> json.writeStringField("name", call.caller().name()))));
+    }
+
     // ---- queues, also those beyond the hundred of /console.json
 
     private static void queue(ConsoleCall call) {
@@ -133,7 +140,12 @@ final class ItemPages {
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "'" + time + "' is no time with a unit; give one such as 24h, or none"))
                         .toMillis();
-        change(call, QueueCommand.Configure.keepDone(call.queue("queue"), millis));
+        change(call, ofSeenQueue(call, QueueCommand.Configure.keepDone(call.queue("queue"), millis)));
+    }
+
+    /** Limits a command to the queue that the page has shown, and to the items that it had then. */
+    static QueueCommand ofSeenQueue(ConsoleCall call, QueueCommand command) {
+        return new JobCommand.IfUnchanged(SeenText.queue(call.request().parameter("seen")), command);
     }
 
     static void change(ConsoleCall call, QueueCommand command) {
@@ -170,15 +182,16 @@ final class ItemPages {
         read(call, ItemOps.ITEMS, items, page -> ItemJson.of(page, shownBytes, id.isPresent()));
     }
 
-    /** Shows one item in any state, as a list. A rejection says whether the id was ever given. */
+    /** Shows one item in any state, as a list. A rejection says whether the id was ever given. The editor asks for all {@code bytes}. */
     private static void status(ConsoleCall call) {
+        int bytes = call.request().number("bytes", 0, Item.MAX_BYTES).orElse(MOST_BYTES);
         Query.Status status = new Query.Status(
                 call.queue("queue"), ItemId.parse(call.request().parameter("id")));
         read(
                 call,
                 JobOps.STATUS,
                 status,
-                item -> ItemJson.of(new ItemPage(List.of(item), Optional.empty()), MOST_BYTES, true));
+                item -> ItemJson.of(new ItemPage(List.of(item), Optional.empty()), bytes, true));
     }
 
     private static ItemState state(String word) {
@@ -187,33 +200,6 @@ final class ItemPages {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException("a state is ready, leased, delayed, retrying, dead or done"));
-    }
-
-    private static void delete(ConsoleCall call) {
-        change(call, ItemOps.DELETE, new QueueCommand.DeleteItems(call.queue("queue"), ids(call)));
-    }
-
-    private static void retry(ConsoleCall call) {
-        change(call, ItemOps.RETRY, new QueueCommand.RetryItems(call.queue("queue"), ids(call)));
-    }
-
-    private static void retryFromStart(ConsoleCall call) {
-        change(call, JobOps.RETRY_FROM_START, new JobCommand.RetryFromStart(call.queue("queue"), ids(call)));
-    }
-
-    private static void cancel(ConsoleCall call) {
-        change(call, JobOps.CANCEL, new JobCommand.Cancel(call.queue("queue"), ids(call)));
-    }
-
-    private static List<ItemId> ids(ConsoleCall call) {
-        return Arrays.stream(call.request().parameter("ids").split(",", -1))
-                .map(ItemId::parse)
-                .toList();
-    }
-
-    private static <C extends QueueCommand> void change(
-            ConsoleCall call, Op<C, List<Optional<ItemState>>> op, C command) {
-        call.submit(command, outcome -> call.end(outcome, reply -> Page.json(ItemJson.of(op.decodeReply(reply)))));
     }
 
     static <Q extends Query, R> void read(ConsoleCall call, Op<Q, R> op, Q query, Function<R, String> json) {

@@ -42,6 +42,7 @@ final class Pages {
             "item",
             "items",
             "keep-done",
+            "live",
             "nodes",
             "patch",
             "progress",
@@ -52,6 +53,8 @@ final class Pages {
             "schedules",
             "secret",
             "space",
+            "steady",
+            "stored",
             "tasks",
             "text",
             "workers");

@@ -26,6 +26,7 @@ public final class QueueJson {
     static String of(QueueDetails queue) {
         return JsonText.object(json -> {
             described(json, queue);
+            json.writeStringField("seen", SeenText.of(queue.summary()));
             RecentJobsJson.tasksAndWorkers(json, queue.traffic().jobs());
         });
     }

@@ -1,9 +1,11 @@
-// The changes that a user can make, one at a time. The bar at the bottom of the window says how each has ended.
+// The changes that a user can make, one at a time. Each sends the field `seen` of what the page has shown, and the node leaves alone
+// what has changed since. The bar at the bottom of the window says how a change has ended.
 import { CONFLICT, Failure, get, getItems, post } from './requests.js';
 import { askForSecret } from './secret.js';
+import { keep, recall } from './stored.js';
 import { $, counted, say, visible, visibleLine, whole } from './text.js';
 
-/** The most that the node lists at once. Their ids fit one request. */
+/** The most that the node lists at once. */
 const MOST_ITEMS = 200;
 const MOST_REASONS = 5;
 
@@ -14,6 +16,7 @@ let running = null;
 export const changes = new EventTarget();
 
 const tell = (text, button, className = '') => {
+  keep('interrupted', running && button !== 'Close' ? text : null);
   say($('outcome-text'), text);
   say($('outcome-close'), button);
   $('outcome-close').hidden = !button;
@@ -24,13 +27,17 @@ export const closeOutcome = () => { if (!running) tell('', ''); };
 
 $('outcome-close').addEventListener('click', () => running ? running.abort() : closeOutcome());
 
+if (recall('interrupted')) {
+  tell(`The reload has stopped a change at "${recall('interrupted')}". Repeat it for what is left.`, 'Close', 'failed');
+}
+
 /**
- * Runs a change, and tells the sentence that it returns.
+ * Runs a change, tells the sentence that it returns, and returns whether anything may have changed.
  *
  * @param doneSoFar returns a sentence about the steps that succeeded before a failure; empty if there were none
  */
 const run = async (change, doneSoFar = () => '') => {
-  if (running) return;
+  if (running) return false;
   running = new AbortController();
   document.body.classList.add('busy');
   tell('Asking the node …', '');
@@ -39,13 +46,12 @@ const run = async (change, doneSoFar = () => '') => {
     tell(await change(running.signal), 'Close');
   } catch (failure) {
     const stopped = failure.name === 'AbortError';
-    const refused = failure.status >= 400 && failure.status < 500;
-    mayHaveChanged = !refused || doneSoFar() !== '';
+    mayHaveChanged = !failure.isRefusal || doneSoFar() !== '';
     const why = failure.message.replace(/^nothing was retried: /, '');
     const cause = stopped ? 'Stopped.' : mayHaveChanged ? failure.message : `Refused, and nothing was changed: ${why}`;
     tell(`${doneSoFar()} ${cause}`.trim(), 'Close', stopped ? '' : 'failed');
     if (failure.status === 401) {
-      askForSecret($('problems'));
+      askForSecret(failure.message);
       $('secret').focus();
     }
     if (!stopped && !(failure instanceof Failure)) throw failure;
@@ -58,14 +64,17 @@ const run = async (change, doneSoFar = () => '') => {
       $('outcome-close').focus();
     }
   }
+  return mayHaveChanged;
 };
 
 const countOf = (states, ...wanted) => states.filter(state => wanted.includes(state)).length;
 const sentence = (count, text) => count ? `${text(counted(count, 'item'))} ` : '';
-const gone = states => sentence(countOf(states, null), items => `Not there any more: ${items}.`);
+const leftAlone = states => sentence(countOf(states, null), items => `Left alone, because changed or gone meanwhile: ${items}.`);
 const stillRunning = states => sentence(countOf(states, 'leased'),
   items => `May still be running, beside the next job of the same group or schedule: ${items}.`);
-const ids = items => items.map(item => item.id).join();
+
+/** Returns the state that each item had; null for one that is no longer as it was shown. */
+const changeItems = async (path, queue, items) => (await post(path, { queue }, items.map(item => item.seen).join())).states;
 
 /** Seen through the dead-letter queue itself, a dead letter has one of the other states. */
 export const canBeRetried = item => item.state === 'dead' || item.state === 'delayed'
@@ -75,46 +84,45 @@ export const canBeCancelled = item => ['ready', 'leased', 'delayed'].includes(it
 
 export const canStartOver = item => canBeRetried(item) && Boolean(item.steps || item.progress);
 
-const subject = items => items.length === 1 ? `item ${items[0].id}` : counted(items.length, 'item');
+const subject = items => {
+  const states = [...new Set(items.map(item => item.state))].join(' or ');
+  return items.length === 1 ? `the ${states} item ${items[0].id}` : counted(items.length, `${states} item`);
+};
 
 export const retryItems = (queue, items, path = 'retry-items') => run(async () => {
-  const { states } = await post(path, { queue, ids: ids(items) });
+  const states = await changeItems(path, queue, items);
   return sentence(countOf(states, 'dead'), count => `Retried ${count}.`)
     + sentence(countOf(states, 'delayed'), count => `Made ${count} ready.`)
-    + sentence(countOf(states, 'ready', 'leased'), count => `Unchanged, because ready or leased: ${count}.`) + gone(states);
+    + sentence(countOf(states, 'ready'), count => `Unchanged, because no queue is known to return to: ${count}.`) + leftAlone(states);
 });
 
 export const retryFromStart = (queue, items) => {
   const question = `Retry ${subject(items)} from the start? The checkpoints are deleted, and finished steps run again. `
     + "The writes and pushes of 'once' are not repeated.";
-  if (running || !confirm(question)) return;
-  retryItems(queue, items, 'retry-from-start');
+  return !running && confirm(question) && retryItems(queue, items, 'retry-from-start');
 };
 
-/** Retries a dead letter with a new body, and calls `repaired` if that has succeeded. */
-export const repairItem = (queue, { id, seen }, body, fromStart, repaired) => run(async () => {
+/** Retries a dead letter with a new body, and tells `answered` whether the job was still as it was seen. */
+export const repairItem = (queue, { id, seen }, body, fromStart, answered) => run(async () => {
   const { changed } = await post('repair-item', { queue, seen, fromStart: fromStart ? '1' : '0' }, body);
-  if (!changed) throw new Failure(CONFLICT, `item ${id} has run again or is gone. Copy your text, and reload the page.`);
-  repaired();
+  answered(changed > 0);
+  if (!changed) throw new Failure(CONFLICT, `item ${id} has run again or is gone. Your text is kept: check the job, and send it again.`);
   return `Retried item ${id} with the new body.`;
 });
 
 export const cancelItems = (queue, items) => {
   const question = `Cancel ${subject(items)}? A running handler stops at its next checkpoint. A cancelled job cannot be retried.`;
-  if (running || !confirm(question)) return;
-  run(async () => {
-    const { states } = await post('cancel-items', { queue, ids: ids(items) });
-    return sentence(countOf(states, 'ready', 'leased', 'delayed'), count => `Cancelled ${count}.`) + stillRunning(states)
-      + sentence(countOf(states, 'dead'), count => `Unchanged, because dead: ${count}.`) + gone(states);
+  return !running && confirm(question) && run(async () => {
+    const states = await changeItems('cancel-items', queue, items);
+    return sentence(countOf(states, 'ready', 'leased', 'delayed'), count => `Cancelled ${count}.`) + stillRunning(states) + leftAlone(states);
   });
 };
 
 export const deleteItems = (queue, items) => {
   const warning = items.some(item => item.state === 'leased') ? ' A worker that holds one loses its lease.' : '';
-  if (running || !confirm(`Delete ${subject(items)} permanently?${warning}`)) return;
-  run(async () => {
-    const { states } = await post('delete-items', { queue, ids: ids(items) });
-    return sentence(states.length - countOf(states, null), count => `Deleted ${count}.`) + stillRunning(states) + gone(states);
+  return !running && confirm(`Delete ${subject(items)} permanently?${warning}`) && run(async () => {
+    const states = await changeItems('delete-items', queue, items);
+    return sentence(states.length - countOf(states, null), count => `Deleted ${count}.`) + stillRunning(states) + leftAlone(states);
   });
 };
 
@@ -127,7 +135,7 @@ const retryWhatFits = async (queue, items, retried) => {
   for (let sent = 0; sent < items.length;) {
     const step = items.slice(sent, sent + most);
     try {
-      retried(countOf((await post('retry-items', { queue, ids: ids(step) })).states, 'dead', 'delayed'));
+      retried(countOf(await changeItems('retry-items', queue, step), 'dead', 'delayed'));
       sent += step.length;
     } catch (failure) {
       if (failure.status !== CONFLICT) throw failure;
@@ -140,9 +148,9 @@ const retryWhatFits = async (queue, items, retried) => {
   }
 };
 
-/** Retries the dead letters that contain `match`. The listing leaves out those that fail again meanwhile, so this ends. */
+/** Retries the dead letters that a search for `match` lists. The listing leaves out those that fail again meanwhile, so this ends. */
 export const retryAll = ({ queue, group, match }) => {
-  const which = (group ? ` in group '${visible(group)}'` : '') + (match ? ` that contain '${visible(match)}'` : '');
+  const which = (group ? ` in group '${visible(group)}'` : '') + (match ? ` that match '${visible(match)}'` : '');
   if (running || !confirm(`Retry all dead letters of '${visible(queue)}'${which}?`)) return;
   let retried = 0;
   const total = () => `Retried ${counted(retried, 'item')}.`;
@@ -165,7 +173,7 @@ async function* countedPages({ queue, causeId, sources }, signal) {
     let from = null;
     do {
       const page = await get('failed-ids', { queue, source, cause: causeId, lastAt, from }, signal);
-      const jobs = page.ids.slice(0, left).map((id, at) => ({ id, source, seen: page.seen[at] }));
+      const jobs = page.ids.slice(0, left).map((id, at) => ({ id, seen: page.seen[at] }));
       left -= jobs.length;
       yield { jobs, reasons: page.reasons };
       from = page.next;
@@ -215,9 +223,7 @@ const changeCause = (group, verb, participle, send, noun = 'job', details = () =
 export const retryCause = group => changeCause(group, 'Retry', 'Retried', (jobs, changed) => retryWhatFits(group.queue, jobs, changed));
 
 export const deleteCause = group => changeCause(group, 'Permanently delete', 'Deleted', async (jobs, changed) => {
-  const { queue } = group;
-  const [{ source }] = jobs;
-  changed((await post('delete-failed', { queue, source }, jobs.map(job => job.seen).join())).changed);
+  changed(jobs.length - countOf(await changeItems('delete-items', group.queue, jobs), null));
 }, group.sources.retrying ? 'retrying job' : 'dead letter', differingReasons);
 
 export const setPaused = (queue, paused) => run(async () => {
@@ -251,13 +257,13 @@ const inSteps = (question, path, values, participle) => {
   }, () => count ? `${total()}.` : '');
 };
 
-export const purgeGroup = (queue, group) => inSteps(
-  `Delete all ready, delayed and leased items of group '${visible(group)}' permanently? Its dead letters stay.`,
-  'purge-group', { queue, group }, 'Deleted');
+export const purgeGroup = ({ label: queue, seen }, group) => inSteps(
+  `Delete all ready, delayed and leased items of group '${visible(group)}' permanently? Its dead letters and newer items stay.`,
+  'purge-group', { queue, seen, group }, 'Deleted');
 
-export const moveGroup = (queue, group, to) => inSteps(
-  `Move all ready items of group '${visible(group)}' to '${visible(to)}'? Its delayed and leased items stay.`,
-  'move-group', { queue, group, to }, 'Moved');
+export const moveGroup = ({ label: queue, seen }, group, to) => inSteps(
+  `Move all ready items of group '${visible(group)}' to '${visible(to)}'? Its delayed, leased and newer items stay.`,
+  'move-group', { queue, seen, group, to }, 'Moved');
 
 /** Sends one command if the user confirms the question. */
 const confirmed = (question, path, values, outcome) => {
@@ -268,20 +274,20 @@ const confirmed = (question, path, values, outcome) => {
   });
 };
 
-export const setKeepDone = (queue, time) => confirmed(
+export const setKeepDone = ({ label: queue, seen }, time) => confirmed(
   `Set keep-done of '${visible(queue)}' to ${visible(time)}? Older done items and their results are deleted permanently.`,
-  'keep-done', { queue, time }, 'Changed how long done items are kept.');
+  'keep-done', { queue, seen, time }, 'Changed how long done items are kept.');
 
 /** Closing a blocked batch gives it the rights of the caller. */
-export const closeBatch = ({ name, state }) => state === 'blocked'
-  ? confirmed(`Push the follow-up of '${visible(name)}' with your rights?`, 'close-batch', { batch: name },
+export const closeBatch = ({ name, state, seen }) => state === 'blocked'
+  ? confirmed(`Push the follow-up of '${visible(name)}' with your rights?`, 'close-batch', { batch: name, seen },
     'The next attempt uses your rights, if you may push to that queue.')
-  : confirmed(`Close batch '${visible(name)}'? Its producer can add no more members.`, 'close-batch', { batch: name }, 'Closed the batch.');
+  : confirmed(`Close batch '${visible(name)}'? Its producer can add no more members.`, 'close-batch', { batch: name, seen }, 'Closed the batch.');
 
-export const closeBatchAlways = ({ name }) => confirmed(
+export const closeBatchAlways = ({ name, seen }) => confirmed(
   `Push the follow-up of '${visible(name)}' although not all members are done?`,
-  'close-batch-always', { batch: name }, 'Closed the batch.');
+  'close-batch-always', { batch: name, seen }, 'Closed the batch.');
 
-export const removeBatch = ({ name, state }) => confirmed(
+export const removeBatch = ({ name, state, seen }) => confirmed(
   `Remove batch '${visible(name)}'?${state === 'finished' ? '' : ' Its follow-up is never pushed. Its members stay in their queues.'}`,
-  'remove-batch', { batch: name }, 'Removed the batch.');
+  'remove-batch', { batch: name, seen }, 'Removed the batch.');

@@ -4,8 +4,9 @@ import { deleteCause, retryCause } from './actions.js';
 import { href } from './address.js';
 import { listingsOf, pagesOf, refusalNote, Tally } from './failure-scan.js';
 import { cell, link, timeCell } from './items.js';
+import { ifRefused } from './live.js';
 import { keyed, patch } from './patch.js';
-import { reportIn } from './requests.js';
+import { get } from './requests.js';
 import { $, counted, make, named, say, tableBody, visibleLine, whole } from './text.js';
 
 /** @typedef {import('./failure-scan.js').Group} Group */
@@ -14,13 +15,6 @@ import { $, counted, make, named, say, tableBody, visibleLine, whole } from './t
 /** Opening a queue must stay cheap, so its page leaves a longer scan to the view of failures. */
 const BRIEF_PAGES = 6;
 const BRIEF_ROWS = 5;
-const RENEW_MILLIS = 10000;
-
-/**
- * The last scan for the page of a queue.
- * @type {{ signal: AbortSignal, renewAtMillis: number } | null}
- */
-let brief = null;
 
 /** @type {(text: string, group: Group, action: (group: Group) => void) => HTMLElement} */
 const button = (text, group, action) => make('button', {
@@ -65,7 +59,13 @@ const row = (group, isComplete, withQueue) => {
 export const showCauses = (id, groups, isComplete, withQueue) => {
   if (!tableBody(id)) $(id).append(/** @type {HTMLTemplateElement} */ ($('cause-columns')).content.cloneNode(true));
   patch(tableBody(id), groups.map(group => row(group, isComplete, withQueue)));
-  $(id).hidden = !groups.length;
+  $(id).hidden = !tableBody(id).rows.length;
+};
+
+/** @type {(id: string) => void} */
+export const clearCauses = id => {
+  tableBody(id)?.replaceChildren();
+  $(id).hidden = true;
 };
 
 /**
@@ -79,7 +79,7 @@ export const tallyNote = (tally, rows) => {
       + (tally.ungrouped ? ` In no group: ${counted(tally.ungrouped, 'job')}. 'ftq queue failures --match' narrows the scan.` : '');
 };
 
-/** @type {(queue: Queue, signal: AbortSignal) => Promise<void>} */
+/** @type {(queue: Queue, signal: AbortSignal) => Promise<() => void>} */
 const scanBriefly = async (queue, signal) => {
   const tally = new Tally();
   /** @type {string[]} */
@@ -91,30 +91,34 @@ const scanBriefly = async (queue, signal) => {
     isComplete = ++pages < BRIEF_PAGES || !page.next;
     if (!isComplete) break;
   }
-  $('brief-part').hidden = !tally.jobs && !refusals.length && (isComplete || !queue.failed);
-  showCauses('brief', tally.groups().slice(0, BRIEF_ROWS), isComplete, false);
-  say($('brief-news'), (!isComplete ? `Only the first ${counted(tally.jobs, 'failed job')} are counted here.`
-    : tally.jobs ? tallyNote(tally, BRIEF_ROWS) : '') + refusalNote(refusals));
-  say($('all-failures'), isComplete ? 'All failures' : 'Count all');
+  return () => {
+    showCauses('brief', tally.groups().slice(0, BRIEF_ROWS), isComplete, false);
+    $('brief-part').hidden = $('brief').hidden && !refusals.length && (isComplete || !queue.failed);
+    say($('brief-news'), (!isComplete ? `Only the first ${counted(tally.jobs, 'failed job')} are counted here.`
+      : tally.jobs ? tallyNote(tally, BRIEF_ROWS) : '') + refusalNote(refusals));
+    say($('all-failures'), isComplete ? 'All failures' : 'Count all');
+  };
+};
+
+const clearBrief = () => {
+  $('brief-part').hidden = true;
+  clearCauses('brief');
 };
 
 /**
- * Shows the largest causes of a queue, and renews them from time to time; nothing for null.
- * @type {(queue: Queue | null, signal: AbortSignal) => Promise<void>}
+ * Empties the largest causes of a queue, and returns their part of the page. `listed` gives the queue in console.json.
+ * @type {(label: string, listed: () => Queue | undefined) => import('./live.js').Part}
  */
-export const showBriefCauses = async (queue, signal) => {
-  if (!queue) {
-    $('brief-part').hidden = true;
-    showCauses('brief', []);
-    return;
-  }
-  if (brief?.signal === signal && performance.now() < brief.renewAtMillis) return;
-  const scan = { signal, renewAtMillis: Infinity };
-  brief = scan;
-  link('all-failures', href({ view: 'failures', queue: queue.label }));
-  await scanBriefly(queue, signal).catch(failure => {
-    if (!signal.aborted) $('brief-part').hidden = false;
-    reportIn($('brief-news'))(failure);
-  });
-  scan.renewAtMillis = performance.now() + RENEW_MILLIS;
+export const briefCausesPart = (label, listed) => {
+  clearBrief();
+  link('all-failures', href({ view: 'failures', queue: label }));
+  return {
+    title: 'failures',
+    shownIn: ['brief'],
+    read: async signal => {
+      const queue = await get('queue', { queue: label }, signal);
+      return scanBriefly({ ...queue, forDeadLetters: queue.forDeadLetters || listed()?.forDeadLetters }, signal);
+    },
+    drop: ifRefused(clearBrief),
+  };
 };

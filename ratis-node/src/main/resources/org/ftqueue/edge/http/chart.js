@@ -1,12 +1,9 @@
 // Draws the last hour, which the node keeps. The legend has the values under the pointer.
-import { Failure, figuresAt } from './requests.js';
+import { figuresAt } from './requests.js';
 import { $, duration, make, rate, say, whole } from './text.js';
 
 /** A node that has run for less than an hour shows a shorter span. */
 const SPANS_MILLIS = [1, 5, 15, 30, 60].map(minutes => minutes * 60000);
-
-/** The node takes a sample as often. */
-const RENEW_MILLIS = 10000;
 
 /** Of the view box. */
 const WIDTH = 360;
@@ -64,9 +61,11 @@ const chart = (container, { title, format, lines }) => {
   let agoMillis = [];
   let xs = [];
   let series = [];
+  let pointed = -1;
 
   /** @param sample its index; -1 while the pointer is elsewhere */
   const point = sample => {
+    pointed = sample;
     series.forEach((values, i) => say(numbers[i], (values[sample] ?? null) === null ? '' : format(values[sample])));
     part('.pointer').setAttribute('d', sample < 0 ? '' : `M${xs[sample]} 0V${HEIGHT}`);
     say(part('.moment'), sample >= 0 ? `${duration(agoMillis[sample])} ago` : agoMillis.length ? '' : 'no samples yet');
@@ -90,26 +89,26 @@ const chart = (container, { title, format, lines }) => {
     say(part('.top'), whole(top));
     part('svg').setAttribute('aria-label',
       `${title}, highest values of the last hour: ${lines.map(({ name }, i) => `${name} ${format(highest[i])}`).join(', ')}`);
-    point(-1);
+    point(pointed < xs.length ? pointed : -1);
   };
 };
 
-/** Adds charts to the container. Returns the function that keeps them current for the queue with an id, or for all queues with 0. */
+/**
+ * Adds charts to the container. Returns the function that empties them and returns their part of the page. Its argument gives the id of
+ * the queue, 0 for all queues, or undefined while that is not known.
+ */
 export const charts = (container, kinds) => {
   const draws = kinds.map(kind => chart(container, kind));
-  let shownId = null;
-  let askedMillis = 0;
-  return async id => {
-    if (id === shownId && performance.now() - askedMillis < RENEW_MILLIS) return;
-    if (id !== shownId) draws.forEach(draw => draw(null));
-    shownId = id;
-    askedMillis = performance.now();
-    try {
-      const past = await figuresAt('history.json', { id });
-      if (id === shownId) draws.forEach(draw => draw(past));
-    } catch (failure) {
-      // The page reports a silent node when it asks for the figures.
-      if (!(failure instanceof Failure)) throw failure;
-    }
+  const show = past => draws.forEach(draw => draw(past));
+  return queueId => {
+    show(null);
+    return {
+      title: 'charts',
+      shownIn: [container.id],
+      read: async () => {
+        const past = queueId() === undefined ? null : await figuresAt('history.json', { id: queueId() });
+        return () => show(past);
+      },
+    };
   };
 };

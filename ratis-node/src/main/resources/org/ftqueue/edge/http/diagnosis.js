@@ -6,6 +6,7 @@ import { say } from './text.js';
 
 /** Writes the cause into a badge: 'noWorker' becomes 'no worker'. @type {(badge: HTMLElement, diagnosis?: Diagnosis) => void} */
 export const showCause = (badge, diagnosis) => {
-  say(badge, diagnosis ? diagnosis.cause.replace(/[A-Z]/g, capital => ` ${capital.toLowerCase()}`) : '');
+  const words = diagnosis?.cause.replace(/[A-Z]/g, capital => ` ${capital.toLowerCase()}`) ?? '';
+  say(badge, diagnosis?.stuck ? `stuck: ${words}` : words);
   badge.className = `badge ${diagnosis?.healthy ? 'good' : diagnosis?.stuck ? 'bad' : ''}`;
 };

@@ -1,13 +1,16 @@
-// The largest groups of a fair queue, what holds each back, and what a user can do with one of them.
+// The largest groups of a fair queue, what holds each back, and the top of the page of one group.
 import { moveGroup, purgeGroup, setGroupPaused } from './actions.js';
 import { currentPlace, href } from './address.js';
 import { cell } from './items.js';
 import { keyed, patch } from './patch.js';
-import { Failure, get } from './requests.js';
-import { $, counted, make, named, say, whole } from './text.js';
+import { get, getItems } from './requests.js';
+import { $, counted, describe, make, named, say, whole } from './text.js';
 
-let asking = null;
-let latest = null;
+/** The most that the node lists at once. */
+const MOST_DEAD = 200;
+
+/** The queue and the group that the page of a group shows. */
+let shown = null;
 
 /** A limit of the group comes first: it stays when the other causes end. */
 const obstacle = (group, groups, queue) => {
@@ -33,51 +36,56 @@ const row = (group, [cause, isHeld], queue) => make('tr', {},
   cell('text', isHeld ? 'held by ' : '', ...cause ? [make('span', { className: isHeld ? 'badge' : 'note' }, cause)] : []),
   cell('buttons', '', ...group.group !== null ? [pauseButton(queue, group)] : []));
 
-const show = ({ groups, more }, queue, wanted) => {
-  const causes = groups.map(group => obstacle(group, groups, queue));
-  patch($('groups').tBodies[0], groups.map((group, at) => keyed(JSON.stringify(group.group), row(group, causes[at], queue.label))));
-  $('groups').hidden = !groups.length;
-  say($('groups-news'), more ? `These are the ${groups.length} largest. The search finds any other by its name.`
-    : groups.length ? '' : wanted ? 'This group has neither items nor overrides.' : 'No group has items or overrides.');
+const showLargest = ({ groups, more }, queue) => {
+  patch($('groups').tBodies[0], groups.map(group => keyed(JSON.stringify(group.group), row(group, obstacle(group, groups, queue), queue.label))));
+  $('groups').hidden = !$('groups').tBodies[0].rows.length;
+  say($('groups-news'), more ? `These are the ${groups.length} largest. Find leads to any other by its name.`
+    : groups.length ? '' : 'No group has items or overrides.');
+  $('groups-part').hidden = false;
 };
 
-/** Asks for the groups, unless that is under way. The list of items asks for a secret, if one is missing. */
-export const showGroups = async (queue, signal) => {
-  $('groups-part').hidden = !queue?.fair;
-  latest = queue?.fair ? [queue, signal] : null;
-  if (!queue) {
-    $('groups').hidden = true;
-    $('group-search').value = '';
-    say($('groups-news'), '');
-  }
-  if (!latest || asking === signal) return;
-  asking = signal;
-  try {
-    const wanted = $('group-search').value;
-    show(await get('groups', { queue: queue.label, group: wanted }, signal), queue, wanted);
-  } catch (failure) {
-    if (signal.aborted) return;
-    if (!(failure instanceof Failure)) throw failure;
-    $('groups').hidden = true;
-    say($('groups-news'), failure.status === 401 ? 'The names of groups need the token or an access key.' : failure.message);
-  } finally {
-    if (asking === signal) asking = null;
-  }
+const showOne = (group, dead, queue) => {
+  shown = { queue, group };
+  const [cause, isHeld] = obstacle(group, [], queue);
+  const link = (state, text, className = '') => make('a', { href: href({ queue: queue.label, group: group.group, state }), className }, text);
+  say($('group-verdict'), group.heldBy === 'paused' ? 'paused' : isHeld ? `held by ${cause}` : '');
+  say($('pause-group'), group.heldBy === 'paused' ? 'Resume group' : 'Pause group');
+  describe($('group-figures'), [
+    ['Ready', link('ready', whole(group.ready))],
+    ['Leased', link('leased', whole(group.leased))],
+    ['Delayed', link('delayed', whole(group.delayed))],
+    ['Dead', dead ? link('dead', whole(dead.items.length) + (dead.next ? '+' : ''), dead.items.length ? 'bad' : '') : '–'],
+    group.priority !== undefined && ['Priority', whole(group.priority)],
+    Boolean(group.maxLeased) && ['Max leased', whole(group.maxLeased)],
+    Boolean(group.rate) && ['Rate limit', group.rate]]);
+  $('one-group').hidden = $('pause-group').hidden = false;
 };
 
-/** Shows which group the list of items is limited to, if any. */
-export const openGroup = ({ queue, group, state }) => {
-  $('one-group').hidden = !group;
-  $('one-group-name').replaceChildren(named(group ?? ''));
-  $('all-groups').href = href({ queue, state });
+export const hideGroups = () => {
+  $('groups-part').hidden = $('one-group').hidden = $('pause-group').hidden = true;
+  $('groups').tBodies[0].replaceChildren();
+  say($('group-verdict'), '');
 };
 
-$('purge-group').addEventListener('click', () => purgeGroup(currentPlace().queue, currentPlace().group));
+/** Reads the largest groups of a fair queue, or the one with this name. Returns the function that shows them. */
+export const readGroups = async (queue, name, signal) => {
+  if (!queue.fair) return hideGroups;
+  const page = await get('groups', { queue: queue.label, group: name }, signal);
+  if (!name) return () => showLargest(page, queue);
+  // The caller may lack the right to read the dead-letter queue.
+  const dead = !queue.dead ? { items: [] } : await getItems({ queue: queue.label, group: name, state: 'dead', count: MOST_DEAD }, signal)
+    .catch(failure => { if (failure.status !== 403) throw failure; });
+  return () => showOne(page.groups[0] ?? { group: name, ready: 0, leased: 0, delayed: 0 }, dead, queue);
+};
+
+$('pause-group').addEventListener('click', () => setGroupPaused(shown.queue.label, shown.group.group, shown.group.heldBy !== 'paused'));
+$('purge-group').addEventListener('click', () => purgeGroup(shown.queue, shown.group.group));
 $('move-form').addEventListener('submit', event => {
   event.preventDefault();
-  moveGroup(currentPlace().queue, currentPlace().group, $('move-target').value);
+  moveGroup(shown.queue, shown.group.group, $('move-target').value);
 });
 $('group-form').addEventListener('submit', event => {
   event.preventDefault();
-  if (latest) showGroups(...latest);
+  location.hash = href({ queue: currentPlace().queue, group: $('group-search').value });
+  $('group-form').reset();
 });

@@ -2,7 +2,7 @@
 // The top of a queue's page: its diagnosis in a word, and six figures.
 import { href } from './address.js';
 import { showCause } from './diagnosis.js';
-import { failureRatio } from './queues.js';
+import { failedJobs, failureRatio } from './queues.js';
 import { $, counted, describe, duration, make, percent, rate, whole } from './text.js';
 
 /** @typedef {import('./types.js').Queue} Queue */
@@ -21,6 +21,7 @@ export const showHeadline = queue => {
   /** @type {(state: string, text: string, failures?: number) => HTMLElement} */
   const link = (state, text, failures) => make('a', { href: href({ queue: queue.label, state }), className: failures ? 'bad' : '' }, text);
   const ratio = failureRatio(queue);
+  const failed = failedJobs(queue);
   showCause($('verdict'), queue.diagnosis);
   describe($('headline'), [
     ['Ready', link('ready', whole(queue.size)),
@@ -30,6 +31,6 @@ export const showHeadline = queue => {
     ['Leased', link('leased', whole(queue.leased)), below(counted(queue.waiting, 'idle consumer'))],
     percentiles('Wait time, p95', queue.waitP50Millis, queue.waitP95Millis, queue.waitP99Millis),
     percentiles('Run time, p95', queue.runP50Millis, queue.runP95Millis, queue.runP99Millis),
-    ['Failing', ratio === null ? '–' : link('retrying', percent(ratio), ratio),
-      below('of recent attempts'), below(link('dead', `${whole(queue.dead)} dead`, queue.dead))]]);
+    ['Failed', ratio === null ? '–' : failed ? make('a', { href: href(failed), className: 'bad' }, percent(ratio)) : percent(ratio),
+      below('of the attempts in the last 5 to 10 min'), below(link('dead', `${whole(queue.dead)} dead`, queue.dead))]]);
 };

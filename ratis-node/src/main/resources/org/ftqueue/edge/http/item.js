@@ -1,15 +1,16 @@
-// The view of one item: its record, progress, steps, result, last failure, body and attributes. It follows a job until that has ended.
+// The view of one item: its record, progress, steps, result, last failure, body and attributes.
 import { canBeCancelled, canBeRetried, cancelItems, canStartOver, deleteItems, retryFromStart, retryItems } from './actions.js';
 import { href } from './address.js';
 import { batchLink } from './batches.js';
 import { argumentsOf, bytesOf, forms, sizeNote } from './body.js';
+import { ifRefused } from './live.js';
 import { keyed, patch } from './patch.js';
 import { progressNodes } from './progress.js';
-import { canBeEdited, closeEditorOfOthers, openEditor } from './repair.js';
-import { CONFLICT, get, reportIn } from './requests.js';
+import { canBeEdited, followInEditor, openEditor, showDraft } from './repair.js';
+import { get } from './requests.js';
 import { $, describe, holderName, make, named, relative, say, timeOfDay, visibleLines, whole } from './text.js';
 
-/** The place that is shown, with its signal, its item once that is known, and whether the next update asks for it. */
+/** The queue of the address, and the item once it is known. */
 let shown = null;
 
 /** Returns an entry of a description list; false if the time is unknown. */
@@ -80,7 +81,7 @@ const show = item => {
   showSteps(item);
   showFailure(cancelled ? null : item.failure);
   $('result-part').hidden = !item.result;
-  if (item.result) showBytes('result', item.result);
+  if (item.result && item.result.base64 !== shown.item?.result?.base64) showBytes('result', item.result);
   $('item-delete').hidden = cancelled || item.state === 'done';
   $('item-cancel').hidden = !canBeCancelled(item);
   $('item-edit').hidden = !canBeEdited(item);
@@ -95,28 +96,22 @@ const showGone = isGone => {
   $('item-actions').hidden = isGone;
 };
 
-const load = async own => {
-  const [item] = (await get('item-status', { queue: own.queue, id: own.id }, own.signal)).items;
-  say($('item-news'), '');
-  showGone(false);
-  $('item').hidden = false;
-  if (own.item?.base64 !== item.base64) showContent(item);
-  show(item);
-  own.item = item;
-  own.isDue = canBeCancelled(item);
-};
-
-const renew = async own => {
-  own.isDue = false;
-  try {
-    await load(own);
-  } catch (failure) {
-    if (failure.status === CONFLICT) showGone(true);
-    // An outage or an election passes.
-    own.isDue = failure.status === 0 || failure.status >= 500;
-    reportIn($('item-news'))(failure);
-  }
-};
+const itemPart = (queue, id) => ({
+  title: 'the item',
+  shownIn: ['item'],
+  read: async signal => {
+    const [item] = (await get('item-status', { queue, id }, signal)).items;
+    return () => {
+      showGone(false);
+      $('item').hidden = false;
+      if (shown.item?.base64 !== item.base64 || shown.item.length !== item.length) showContent(item);
+      show(item);
+      followInEditor(item);
+      shown = { queue, item };
+    };
+  },
+  drop: ifRefused(() => showGone(true)),
+});
 
 $('item-edit').addEventListener('click', () => openEditor(shown.queue, shown.item));
 $('item-restart').addEventListener('click', () => retryFromStart(shown.queue, [shown.item]));
@@ -127,17 +122,14 @@ $('item-delete').addEventListener('click', () => deleteItems(shown.queue, [shown
 export const itemView = {
   element: $('item-view'),
 
-  open(place, figures, signal) {
-    closeEditorOfOthers(place.item);
+  open(place) {
+    showDraft(place.queue, place.item);
     $('item-queue').replaceChildren(named(place.queue));
     $('item-queue').href = href({ ...place, item: null });
     $('item-title').replaceChildren(named(place.item));
     $('item').hidden = $('item-actions').hidden = true;
-    say($('item-news'), 'Asking the node …');
-    shown = { queue: place.queue, id: place.item, signal, item: null, isDue: true };
-  },
-
-  update() {
-    if (shown.isDue) renew(shown);
+    say($('item-news'), '');
+    shown = { queue: place.queue, item: null };
+    return [itemPart(place.queue, place.item)];
   },
 };

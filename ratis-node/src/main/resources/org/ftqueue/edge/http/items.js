@@ -1,15 +1,19 @@
-// The list of a queue's items: by state, in pages, with search and selection. It changes only when the user asks.
+// The list of a queue's items: by state, in pages, with search and selection.
 import { canBeCancelled, canBeRetried, cancelItems, canStartOver, deleteItems, retryAll, retryFromStart, retryItems } from './actions.js';
 import { href } from './address.js';
 import { argumentsOf, preview } from './body.js';
+import { ifRefused, refresh } from './live.js';
+import { keyed, patch } from './patch.js';
 import { progressBar } from './progress.js';
-import { CONFLICT, get, getItems, listItems, reportIn } from './requests.js';
+import { CONFLICT, get, getItems, isItemId, listItems } from './requests.js';
 import { $, counted, holderName, make, named, relative, say, timeOfDay, visibleLine, whole } from './text.js';
 
 const PAGE_ITEMS = 50;
-const ID = /^[1-9][0-9]{0,9}-[0-9]{1,18}(\.[0-9a-f]{1,8})?$/;
 const STATES = [['all', 'All'], ['ready', 'Ready'], ['leased', 'Leased'], ['delayed', 'Delayed'], ['retrying', 'Retrying'],
   ['dead', 'Dead'], ['done', 'Done']];
+
+/** Marks a cursor among the done items, with which the list of all items ends. */
+const DONE = 'done/';
 
 /** A stack frame, as the Java and Python workers write it. */
 const FRAME = /^at /;
@@ -20,8 +24,11 @@ const LAST_ATTEMPT = /^the task has used its \d+ deliveries; caused by /;
 /** The page before each page that this tab has reached, both by their addresses. A cursor only leads forward. */
 const pageBefore = new Map();
 
-/** The items on the page, by their checkboxes. */
+/** The item of each row, by its id. */
 const listed = new Map();
+
+/** The selected items by their ids, each as it was when the user selected it. */
+const selected = new Map();
 let place = {};
 
 const tabs = STATES.map(([, title]) => make('a', {}, title));
@@ -30,28 +37,31 @@ $('states').append(...tabs);
 /** The overview of a queue ends with the first page of all its items. Any other list comes first on its page. */
 export const isOverview = ({ group, state, match, from }) => !(group || state || match || from);
 
-const chosen = () => [...listed].filter(([box]) => box.checked).map(([, item]) => item);
+const isDone = item => Boolean(item.doneAt) || ['done', 'cancelled'].includes(item.state);
+const boxes = () => [...$('items').tBodies[0].querySelectorAll('input')];
+const chosen = () => [...selected.values()];
 
 /** Shows a button if it applies to a listed item, and enables it if it applies to a chosen one. */
 const offer = (id, applies, title) => {
   const items = chosen().filter(applies);
   say($(id), title(items));
-  $(id).hidden = ![...listed.values()].some(applies);
+  $(id).hidden = ![...listed.values(), ...items].some(applies);
   $(id).disabled = !items.length;
 };
 
 const showChoice = () => {
   const items = chosen();
+  boxes().forEach(box => { box.checked = selected.has(box.name); });
   const count = some => some.length ? ` ${whole(some.length)}` : '';
   say($('retry-all'), place.match ? 'Retry all that match' : place.group ? 'Retry all of this group' : 'Retry all');
   offer('retry-chosen', canBeRetried, some => ['delayed', 'retrying'].includes(place.state) ? `Run${count(some)} now` : `Retry${count(some)}`);
-  offer('delete-chosen', () => place.state !== 'done', some => `Delete${count(some)}`);
+  offer('delete-chosen', item => !isDone(item), some => `Delete${count(some)}`);
   offer('restart-chosen', canStartOver, some => `Retry${count(some)} from the start`);
   offer('cancel-chosen', canBeCancelled, some => `Cancel${count(some)}`);
   $('items').classList.toggle('grouped', [...listed.values()].some(item => item.group));
   $('retry-all').hidden = place.state !== 'dead' || !listed.size;
-  $('choose-all').checked = items.length > 0 && items.length === listed.size;
-  $('choose-all').indeterminate = items.length > 0 && items.length < listed.size;
+  $('choose-all').checked = items.length > 0 && items.length === boxes().length;
+  $('choose-all').indeterminate = items.length > 0 && items.length < boxes().length;
   $('items').hidden = !listed.size;
 };
 
@@ -84,9 +94,7 @@ export const shortReason = reason => {
 const groupName = group => make('a', { href: href({ queue: place.queue, group, state: place.state }) }, named(group));
 
 const row = item => {
-  const box = make('input', { type: 'checkbox' });
-  box.setAttribute('aria-label', `Select ${item.id}`);
-  listed.set(box, item);
+  const box = make('input', { type: 'checkbox', name: item.id, ariaLabel: `Select ${item.id}` });
   const notes = [
     item.state === 'leased' && make('div', { className: 'clamped' }, ...holderName(item.holder), `, taken ${relative(item.holder?.since)}`),
     item.state === 'delayed' && item.dueAt && make('div', { title: timeOfDay(item.dueAt) }, `due ${relative(item.dueAt)}`),
@@ -95,15 +103,15 @@ const row = item => {
     item.result && make('code', { className: 'clamped result' }, preview(item.result)),
     ...(item.failure && !item.doneAt ? shortReason(item.failure.reason) : []),
   ];
-  return make('tr', {},
-    cell('choice', '', make('label', {}, box)),
+  return keyed(item.id, make('tr', {},
+    cell('choice', '', ...isDone(item) ? [] : [make('label', {}, box)]),
     make('th', { scope: 'row' }, make('a', { href: href({ ...place, item: item.id }) }, item.id)),
     cell(item.state === 'dead' ? 'bad' : '', '', item.state),
     cell('name group', 'group ', ...item.group ? [groupName(item.group)] : []),
     timeCell('pushed ', item.pushedAt),
     cell(`number ${item.deliveries ? '' : 'zero'}`, 'deliveries ', whole(item.deliveries)),
     bodyCell(item),
-    cell('text', '', ...notes.filter(Boolean)));
+    cell('text', '', ...notes.filter(Boolean))));
 };
 
 /** Sets the address of a link, or hides the link if there is none. */
@@ -123,41 +131,69 @@ const statusNote = async (id, signal) => {
   }
 };
 
-const load = async signal => {
-  const { queue, group, match, from } = place;
+/** Returns so many items from a cursor on, and the cursor of the rest, or null. */
+const readItems = async (from, wanted, signal) => {
+  const { queue, group, match } = place;
   const state = place.state === 'all' ? undefined : place.state;
-  const add = items => {
-    $('items').tBodies[0].append(...items.filter(item => ![...listed.values()].some(({ id }) => id === item.id)).map(row));
-    showChoice();
-  };
-  say($('items-news'), match ? 'Searching …' : 'Asking the node …');
-  // An id is no text of its item, so the search would miss it.
-  if (!from && ID.test(match?.trim())) {
-    add((await getItems({ queue, group, state, id: match }, signal)).items);
-    if (!listed.size) $('id-news').replaceChildren(...await statusNote(match, signal));
+  const items = new Map();
+  const add = found => found.forEach(item => items.set(item.id, item));
+  let next = from?.startsWith(DONE) ? from : await listItems({ queue, group, state, match, from }, wanted, signal, add);
+  if (!state) next ??= DONE;
+  if (next?.startsWith(DONE) && items.size < wanted) {
+    const rest = await listItems({ queue, group, state: 'done', match, from: next.slice(DONE.length) }, wanted - items.size, signal, add)
+      // Below level 4, a cluster refuses this list.
+      .catch(failure => { if (failure.status !== CONFLICT) throw failure; });
+    next = rest && DONE + rest;
   }
-  let next = await listItems({ queue, group, state, match, from }, PAGE_ITEMS, signal, add);
-  if (next) {
-    const after = await getItems({ queue, group, state, match, from: next, count: 1 }, signal);
-    next = after.items.length || after.next ? next : null;
-  }
-  const nextAddress = next && href({ queue, group, state: place.state, match, from: next });
-  if (next) pageBefore.set(nextAddress, href({ queue, group, state: place.state, match, from }));
-  link('next-page', nextAddress);
+  return { items: [...items.values()], next };
+};
+
+const showRows = items => {
+  items.forEach(item => listed.set(item.id, item));
+  patch($('items').tBodies[0], items.map(row));
+  const ids = new Set([...$('items').tBodies[0].rows].map(each => each.dataset.key));
+  [...listed.keys()].filter(id => !ids.has(id)).forEach(id => listed.delete(id));
+  showChoice();
+  $('items-part').style.minHeight = '';
+};
+
+const summary = (count, next) => {
+  const { match, from } = place;
+  const state = place.state === 'all' ? undefined : place.state;
   const kind = state === 'dead' ? 'dead letter' : `${state ?? ''} item`.trim();
-  const order = state === 'done' ? 'the earliest first' : `in the order of arrival${state ? '' : ', dead letters last'}`;
+  const order = state === 'done' ? 'the earliest first' : `in the order of arrival${state ? '' : ', dead letters and done items last'}`;
   const extra = state === 'done' ? 'result' : 'holder';
-  say($('items-news'), listed.size ? `${counted(listed.size, kind)}${next || from ? ' on this page' : ''}, ${order}.`
-    : `No ${from ? 'further ' : ''}${kind}${match ? ` contains this text in its body, attributes, ${extra} or failure. Case matters` : 's'}.`);
+  return count ? `${counted(count, kind)}${next || from ? ' on this page' : ''}, ${order}.`
+    : `No ${from ? 'further ' : ''}${kind}${match ? ` contains this text in its body, attributes, ${extra} or failure. Case matters` : 's'}.`;
 };
 
-/** On the overview, the list is too far down for a request for the token. */
-const report = failure => {
-  reportIn($('items-news'))(failure);
-  if (isOverview(place)) reportIn($('overview-news'))(failure);
+const read = async signal => {
+  const { queue, group, state, match, from } = place;
+  const { items, next } = await readItems(from, PAGE_ITEMS, signal);
+  const isLast = !next || !(await readItems(next, 1, signal)).items.length;
+  const note = !from && isItemId(match) && !items.some(({ id }) => id === match.trim()) ? await statusNote(match.trim(), signal) : [];
+  return () => {
+    showRows(items);
+    patch($('id-news'), [...make('span', {}, ...note).childNodes]);
+    const nextAddress = !isLast && href({ queue, group, state, match, from: next });
+    if (nextAddress) pageBefore.set(nextAddress, href({ queue, group, state, match, from }));
+    link('next-page', nextAddress);
+    say($('items-news'), summary(items.length, !isLast));
+  };
 };
 
-export const openItems = (newPlace, signal) => {
+const clear = () => {
+  listed.clear();
+  selected.clear();
+  $('items').tBodies[0].replaceChildren();
+  showChoice();
+  say($('id-news'), '');
+  say($('items-news'), '');
+  link('next-page', null);
+};
+
+/** Empties the list, and returns its part of the page. */
+export const openItems = newPlace => {
   const part = $('items-part');
   if (newPlace.from !== place.from && part.getBoundingClientRect().top < 0) part.scrollIntoView();
   // The window would jump if the page were shorter while the list is empty.
@@ -169,34 +205,38 @@ export const openItems = (newPlace, signal) => {
     tabs[i].setAttribute('aria-current', String(!isOverview(place) && each === (state ?? 'all')));
   });
   link('to-causes', !group && ['dead', 'retrying'].includes(state) && href({ view: 'failures', queue }));
-  link('to-overview', href({ queue }));
+  link('to-overview', !group && href({ queue }));
   $('to-overview').ariaCurrent = String(isOverview(place));
   $('search').value = match ?? '';
-  $('keep-form').hidden = state !== 'done';
+  $('keep-form').hidden = state !== 'done' || Boolean(group);
   $('items').classList.toggle('done', state === 'done');
   say($('notes-title'), state === 'done' ? 'Result' : 'Holder, due time, last failure');
-  say($('id-news'), '');
-  say($('overview-news'), '');
-  listed.clear();
-  $('items').tBodies[0].replaceChildren();
-  showChoice();
+  clear();
   link('first-page', from && href({ queue, group, state, match }));
   link('previous-page', pageBefore.get(href({ queue, group, state, match, from })));
-  link('next-page', null);
-  load(signal).catch(report).finally(() => { if (!signal.aborted) part.style.minHeight = ''; });
+  return { title: 'items', shownIn: ['items'], read, drop: ifRefused(clear) };
 };
 
 $('search-form').addEventListener('submit', event => {
   event.preventDefault();
   const address = href({ queue: place.queue, group: place.group, state: place.state, match: $('search').value });
-  if (address === location.hash) $('items-refresh').click(); else location.hash = address;
+  if (address === location.hash) refresh(); else location.hash = address;
 });
-$('items').addEventListener('change', event => {
-  if (event.target === $('choose-all')) listed.forEach((item, box) => { box.checked = event.target.checked; });
+$('items').addEventListener('change', ({ target }) => {
+  for (const { name } of target === $('choose-all') ? boxes() : [target]) {
+    if (!target.checked) selected.delete(name); else if (!selected.has(name)) selected.set(name, listed.get(name));
+  }
   showChoice();
 });
-$('retry-chosen').addEventListener('click', () => retryItems(place.queue, chosen().filter(canBeRetried)));
-$('restart-chosen').addEventListener('click', () => retryFromStart(place.queue, chosen().filter(canStartOver)));
-$('cancel-chosen').addEventListener('click', () => cancelItems(place.queue, chosen().filter(canBeCancelled)));
-$('delete-chosen').addEventListener('click', () => deleteItems(place.queue, chosen()));
+
+const onChosen = (id, change, applies) => $(id).addEventListener('click', async () => {
+  const items = chosen().filter(applies);
+  if (!await change(place.queue, items)) return;
+  items.forEach(item => selected.delete(item.id));
+  showChoice();
+});
+onChosen('retry-chosen', retryItems, canBeRetried);
+onChosen('restart-chosen', retryFromStart, canStartOver);
+onChosen('cancel-chosen', cancelItems, canBeCancelled);
+onChosen('delete-chosen', deleteItems, () => true);
 $('retry-all').addEventListener('click', () => retryAll(place));

@@ -1,37 +1,33 @@
-// The view of one queue: its diagnosis, then its overview or a list of its items.
-import { changes, setPaused } from './actions.js';
-import { showBriefCauses } from './causes.js';
+// The view of one queue or of one of its groups: its figures, then its overview or a list of its items.
+import { setPaused } from './actions.js';
+import { href } from './address.js';
+import { briefCausesPart } from './causes.js';
 import { charts, OF_ONE_QUEUE } from './chart.js';
-import { openGroup, showGroups } from './groups.js';
+import { hideGroups, readGroups } from './groups.js';
 import { showHeadline } from './headline.js';
 import { isOverview, openItems } from './items.js';
 import { showKeepDone } from './keep-done.js';
-import { renewBars } from './progress.js';
 import { figureClass, figureText } from './queues.js';
-import { Failure, get } from './requests.js';
+import { get } from './requests.js';
 import { showTasks } from './tasks.js';
-import { $, bytes, describe, duration, make, say, visible, whole } from './text.js';
+import { $, bytes, describe, duration, make, named, say, visible, whole } from './text.js';
 
-/** The figures of console.json are up to a second old, and a follower can lag. After a change, the cluster is asked for so long. */
-const STALE_MILLIS = 3000;
-
-const showCharts = charts($('queue-charts'), OF_ONE_QUEUE);
-let label = '';
+const chartsPart = charts($('queue-charts'), OF_ONE_QUEUE);
 let place = {};
-let signal = null;
-let asking = null;
-let changedMillis = -Infinity;
 let paused = false;
 
-/** The signal of a view whose secret was refused. Asking again would only fill the node's log. */
-let refused = null;
+/** The queue in console.json, if it is there. Its figures need no secret and no majority, but can be a second old. */
+let listed;
 
-/** The diagnosis that the cluster gave this reader. Unlike that of console.json, it names workers and quotes failures. */
-let told = null;
+/** The cluster's last answer, which names workers and quotes failures. Undefined before the first, and null while `listed` replaces it. */
+let described;
+
+/** Between the tabs of one queue, its figures stay, and so does their age. */
+let part = null;
 
 /** A healthy queue needs no notice. */
 const showDiagnosis = ({ diagnosis }) => {
-  const { text } = told?.cause === diagnosis?.cause && told ? told : diagnosis ?? {};
+  const text = diagnosis?.text;
   say($('queue-news'), text && !diagnosis.healthy ? `${visible(text[0].toUpperCase() + text.slice(1))}.` : '');
   $('queue-news').classList.toggle('stuck', Boolean(diagnosis?.stuck));
 };
@@ -54,14 +50,14 @@ const OUTCOMES = [
 const entries = (figures, queue) =>
   figures.map(figure => [figure.title, make('span', { className: figureClass(figure, queue) }, figureText(figure, queue))]);
 
-const show = queue => {
-  paused = queue.paused;
-  $('headline').hidden = false;
+const showQueue = queue => {
+  $('headline').hidden = $('pause').hidden = false;
   $('overview').hidden = $('overview-end').hidden = !isOverview(place);
   showHeadline(queue);
-  $('pause').hidden = false;
+  paused = queue.paused;
   say($('pause'), paused ? 'Resume queue' : 'Pause queue');
   showDiagnosis(queue);
+  showTasks(queue);
   describe($('figures'), [
     ...[...queue.options ?? [], ...queue.settings ?? []].map(setting => settingFigure(setting, queue)),
     queue.fair && ['Groups', whole(queue.groups)],
@@ -69,80 +65,77 @@ const show = queue => {
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
   describe($('outcomes'), entries(OUTCOMES, queue));
-  showKeepDone(queue);
-  showGroups(isOverview(place) || place.group ? queue : null, signal);
-  // Only a fair queue can move or purge one group.
-  $('move-form').classList.toggle('unavailable', !queue.fair);
-  showCharts(queue.id);
 };
 
-const showCommands = queue => {
-  say($('commands'), [queue?.itemsCommand, queue?.retryCommand].filter(Boolean).join('\n'));
-  $('terminal').hidden = !queue;
+const show = queue => {
+  $('queue-view').classList.remove('missing');
+  if (!place.group) showQueue(queue);
+  showKeepDone(queue);
 };
 
 const showNothing = () => {
   $('headline').hidden = $('overview').hidden = $('overview-end').hidden = $('pause').hidden = true;
+  $('queue-view').classList.add('missing');
   say($('verdict'), '');
-  showTasks(null);
-  showBriefCauses(null);
-  showKeepDone(null);
-  showGroups(null);
   say($('queue-news'), '');
-  $('queue-news').classList.remove('stuck');
+  hideGroups();
 };
 
-/**
- * Asks for the tasks of the queue, and for its figures unless those of console.json are current. That needs a secret and the right to
- * read. `listed` is the queue in console.json, if it is there.
- */
-const askCluster = async (listed, isCurrent) => {
-  const own = signal;
-  if (asking === own) return;
-  asking = own;
-  try {
-    const queue = await get('queue', { queue: label }, own);
-    if (listed) Object.assign(queue, { failureRatio: listed.failureRatio, forDeadLetters: listed.forDeadLetters });
-    told = queue.diagnosis;
-    if (isCurrent) showDiagnosis(listed); else show(queue);
-    showTasks(queue);
-    if (isOverview(place)) showBriefCauses(queue, own);
-  } catch (failure) {
-    if (own.aborted) return;
-    if (!(failure instanceof Failure)) throw failure;
-    if (failure.status === 401 || failure.status === 403) refused = own;
-    if (isCurrent) return;
-    // The list of items fails alike and says why.
-    if (listed) show(listed); else showNothing();
-  } finally {
-    if (asking === own) asking = null;
-  }
-};
+const showListed = () => listed ? show(listed) : showNothing();
 
-changes.addEventListener('changed', () => { changedMillis = performance.now(); });
-$('pause').addEventListener('click', () => setPaused(label, !paused));
+const queuePart = ({ queue: label, group }) => ({
+  title: group ? 'the group' : 'the queue',
+  shownIn: ['headline', 'tasks', 'queue-figures', 'groups', 'group-figures'],
+  read: async signal => {
+    const queue = await get('queue', { queue: label }, signal);
+    const showGroups = group || isOverview(place) ? await readGroups(queue, group, signal) : hideGroups;
+    return () => {
+      described = { ...queue, failureRatio: listed?.failureRatio };
+      show(described);
+      showGroups();
+    };
+  },
+  drop: failure => {
+    if (!failure.isRefusal && (!listed || group)) return false;
+    described = null;
+    hideGroups();
+    showListed();
+    return true;
+  },
+});
+
+$('pause').addEventListener('click', () => setPaused(place.queue, !paused));
 
 export const queueView = {
   element: $('queue-view'),
 
-  open(newPlace, figures, newSignal) {
+  open(newPlace, figures) {
+    const isSame = newPlace.queue === place.queue && newPlace.group === place.group && part;
     place = newPlace;
-    told = null;
-    if (place.queue !== label) showNothing();
-    label = place.queue;
-    signal = newSignal;
-    say($('queue-title'), visible(label));
+    listed = figures.queues.find(queue => queue.label === place.queue);
+    if (!isSame) {
+      described = undefined;
+      part = queuePart(place);
+      showNothing();
+    }
+    $('groups-part').hidden = true;
+    if (described) show(described);
+    $('queue-title').replaceChildren(...place.group
+      ? [make('a', { href: href({ queue: place.queue }) }, named(place.queue)), make('span', { className: 'zero' }, ' / '), named(place.group)]
+      : [named(place.queue)]);
     $('items-title').hidden = !isOverview(place);
-    openGroup(place);
-    openItems(place, signal);
+    return [part, openItems(place),
+      ...isOverview(place) ? [briefCausesPart(place.queue, () => listed), chartsPart(() => (described ?? listed)?.id)] : []];
   },
 
-  update(figures) {
-    const listed = figures.queues.find(queue => queue.label === label);
-    showCommands(listed);
-    const isCurrent = Boolean(listed) && performance.now() - changedMillis > STALE_MILLIS;
-    if (isCurrent) show(listed);
-    if (!isCurrent || isOverview(place) && refused !== signal) askCluster(listed, isCurrent);
-    renewBars($('items'), signal);
+  show(figures) {
+    listed = figures.queues.find(queue => queue.label === place.queue);
+    say($('commands'), [listed?.itemsCommand, listed?.retryCommand].filter(Boolean).join('\n'));
+    $('terminal').hidden = !listed || Boolean(place.group);
+    if (described === null) showListed();
+  },
+
+  close() {
+    part = null;
   },
 };

@@ -1,7 +1,7 @@
 // The requests to the node. A signal ends the reads of a view that is no longer shown; a change is never aborted or repeated.
 import { encoded } from './address.js';
-import { askForSecret, secretHeaders } from './secret.js';
-import { say, visibleLine } from './text.js';
+import { secretHeaders } from './secret.js';
+import { visibleLine } from './text.js';
 
 /** The node gives up before that. */
 const ITEMS_TIMEOUT_MILLIS = 30000;
@@ -23,6 +23,7 @@ export class Failure extends Error {
     super(visibleLine(text.trim()));
     this.status = status;
     this.busy = busy;
+    this.isRefusal = status >= 400 && status < 500;
   }
 }
 
@@ -36,7 +37,7 @@ const send = async (method, path, values, timeoutMillis, body) => {
     answer = await fetch(`${path}?${encoded(values)}`, { method, headers, body, signal: tooLong.signal });
     text = await answer.text();
   } catch (noAnswer) {
-    throw new Failure(0, `The node does not answer.${method === 'GET' ? '' : ' It may have happened or not.'}`);
+    throw new Failure(0, `The node does not answer. ${method === 'GET' ? 'The other nodes have the same page.' : 'It may have happened or not.'}`);
   } finally {
     clearTimeout(timeout);
   }
@@ -44,7 +45,7 @@ const send = async (method, path, values, timeoutMillis, body) => {
   return text;
 };
 
-/** Returns figures that need no secret. */
+/** Returns figures that the node has without asking the cluster. */
 export const figuresAt = async (path, values = {}) => JSON.parse(await send('GET', path, values, FIGURES_TIMEOUT_MILLIS));
 
 /** Returns the text of the answer. */
@@ -65,8 +66,16 @@ export const get = async (path, values, signal) => {
   }
 };
 
-/** Returns one page of items: of the queue, or of `values.group`. */
-export const getItems = (values, signal) => get(values.group ? 'group-items' : 'items', values, signal);
+export const isItemId = text => /^[1-9][0-9]{0,9}-[0-9]{1,18}(\.[0-9a-f]{1,8})?$/.test(text?.trim());
+
+/** Returns one page of items: of the queue, or of `values.group`. An id is no text of its item, so a search looks it up too. */
+export const getItems = async (values, signal) => {
+  const path = values.group ? 'group-items' : 'items';
+  const { queue, group, state, match, from } = values;
+  const byId = !from && isItemId(match) ? (await get(path, { queue, group, state, id: match.trim() }, signal)).items : [];
+  const page = await get(path, values, signal);
+  return { ...page, items: [...byId, ...page.items.filter(({ id }) => id !== byId[0]?.id)] };
+};
 
 /**
  * Lists items until there are `wanted` or the listing ends; one answer of the node can be short or empty although more follow.
@@ -94,12 +103,4 @@ export const listQueues = async (match, test, wanted, signal) => {
     from = page.next;
   } while (from && queues.length < wanted);
   return { queues: queues.slice(0, wanted), more: Boolean(from) || queues.length > wanted };
-};
-
-/** Returns a handler for a failed request. It writes the cause into the element, and asks for a secret if that is the cause. */
-export const reportIn = element => failure => {
-  if (failure.name === 'AbortError') return;
-  say(element, failure.message);
-  if (failure.status === 401) askForSecret(element);
-  if (!(failure instanceof Failure)) throw failure;
 };

@@ -2,7 +2,9 @@
 import { setSchedulePaused } from './actions.js';
 import { href } from './address.js';
 import { bodyCell, cell, timeCell } from './items.js';
-import { get, reportIn } from './requests.js';
+import { ifRefused } from './live.js';
+import { keyed, patch } from './patch.js';
+import { get } from './requests.js';
 import { $, counted, duration, make, named, say, visible, visibleLine } from './text.js';
 
 const result = ({ queue, lastItem, lastFailure }) => lastItem ? ['pushed ', make('a', { href: href({ queue, item: lastItem }) }, lastItem)]
@@ -17,7 +19,7 @@ const pauseButton = ({ name, paused }) => make('button', {
   type: 'button', className: 'change', onclick: () => setSchedulePaused(name, !paused),
 }, paused ? 'Resume' : 'Pause');
 
-const row = schedule => make('tr', {},
+const row = schedule => keyed(schedule.name, make('tr', {},
   make('th', { scope: 'row', className: 'name', title: schedule.name }, schedule.name),
   cell('name', '', make('code', { title: schedule.when }, schedule.when)),
   cell('name', 'to ', make('a', { href: href({ queue: schedule.queue }) }, named(schedule.queue))),
@@ -25,10 +27,17 @@ const row = schedule => make('tr', {},
   timeCell('last ', schedule.lastDue),
   cell('text', '', ...result(schedule)),
   bodyCell(schedule, ...options(schedule)),
-  cell('buttons', '', pauseButton(schedule)));
+  cell('buttons', '', pauseButton(schedule))));
 
-const load = async signal => {
-  say($('schedules-news'), 'Asking the node …');
+const show = all => {
+  patch($('schedules').tBodies[0], all.map(row));
+  $('schedules').hidden = !$('schedules').tBodies[0].rows.length;
+  const failing = all.filter(schedule => schedule.lastFailure && !schedule.paused).length;
+  say($('schedules-news'), !all.length ? "No schedule pushes to a queue that you may read. 'ftq schedule add' adds one."
+    : `${counted(all.length, 'schedule')}.${failing ? ` The last push of ${failing} failed.` : ''}`);
+};
+
+const read = async signal => {
   const all = [];
   let from = null;
   do {
@@ -36,18 +45,20 @@ const load = async signal => {
     all.push(...page.schedules);
     from = page.next;
   } while (from);
-  $('schedules').tBodies[0].replaceChildren(...all.map(row));
-  $('schedules').hidden = !all.length;
-  const failing = all.filter(schedule => schedule.lastFailure && !schedule.paused).length;
-  say($('schedules-news'), !all.length ? "No schedule pushes to a queue that you may read. 'ftq schedule add' adds one."
-    : `${counted(all.length, 'schedule')}.${failing ? ` The last push of ${failing} failed.` : ''}`);
+  return () => show(all);
+};
+
+const clear = () => {
+  $('schedules').tBodies[0].replaceChildren();
+  $('schedules').hidden = true;
+  say($('schedules-news'), '');
 };
 
 export const schedulesView = {
   element: $('schedules-view'),
 
-  open(place, figures, signal) {
-    $('schedules').hidden = true;
-    load(signal).catch(reportIn($('schedules-news')));
+  open() {
+    clear();
+    return [{ title: 'schedules', shownIn: ['schedules'], read, drop: ifRefused(clear) }];
   },
 };

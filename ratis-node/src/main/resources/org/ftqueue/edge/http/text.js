@@ -33,13 +33,14 @@ export const counted = (count, noun) => `${whole(count)} ${noun}${count === 1 ? 
 export const rate = value => value === null ? '–' : value === 0 ? '0' : value < 0.05 ? '< 0.1' : value < 10 ? tenths.format(value) : whole(Math.round(value));
 export const percent = ratio => ratio > 0 && ratio < 0.01 ? '< 1 %' : `${Math.round(100 * ratio)} %`;
 
-/** Returns a duration in the units of ftq. */
+/** Returns a duration in one unit. */
 export const duration = millis => {
   const seconds = millis / 1000;
   if (seconds < 1) return `${Math.round(millis)} ms`;
   if (seconds < 10) return `${tenths.format(seconds)} s`;
   if (seconds < 120) return `${Math.floor(seconds)} s`;
-  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${whole(Math.floor(seconds / 3600))} h`;
+  if (seconds < 7200) return `${Math.floor(seconds / 60)} min`;
+  return seconds < 172800 ? `${Math.floor(seconds / 3600)} h` : `${whole(Math.floor(seconds / 86400))} days`;
 };
 
 export const bytes = value => {

@@ -65,8 +65,12 @@ class ConsoleAccessTest {
     }
 
     private static HttpRequest request(String method, String target, String fields) {
-        HttpCodec codec = new HttpCodec(0);
-        codec.add((method + " " + target + " HTTP/1.0\r\n" + fields + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        // The body names the first item as the page would, if the target has its id.
+        String body = target.endsWith("&ids=1-0") ? "ready:1-0@0/0" : "";
+        HttpCodec codec = new HttpCodec(body.length());
+        codec.add((method + " " + target + " HTTP/1.0\r\nContent-Length: " + body.length() + "\r\n" + fields + "\r\n"
+                        + body)
+                .getBytes(StandardCharsets.US_ASCII));
         return ((HttpCodec.Complete) codec.next()).request();
     }
 
@@ -121,7 +125,7 @@ class ConsoleAccessTest {
         "GET,  /failed-ids?queue=jobs&source=dead&cause=0123456789ab, READ, READ",
         "POST, /cancel-items?queue=jobs&ids=1-0,     MANAGE, MANAGE",
         "POST, /retry-from-start?queue=jobs&ids=1-0, MANAGE, MANAGE",
-        "POST, /repair-item?queue=jobs&seen=1-0@5/6,  MANAGE, MANAGE",
+        "POST, /repair-item?queue=jobs&seen=dead:1-0@5/6, MANAGE, MANAGE",
         "POST, /delete-items?queue=jobs&ids=1-0,     MANAGE, MANAGE",
         "POST, /retry-items?queue=jobs&ids=1-0,      MANAGE, MANAGE",
         "POST, /pause?queue=jobs,                    MANAGE, MANAGE",
@@ -141,6 +145,11 @@ class ConsoleAccessTest {
             }
             node.beginAgain();
         }
+    }
+
+    @Test
+    void theCallerIsNamed() {
+        assertThat(askWith(Rights.ALL, "GET", "/caller").text()).contains(GuardedNode.named(Rights.ALL));
     }
 
     @Test

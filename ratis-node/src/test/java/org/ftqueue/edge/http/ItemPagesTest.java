@@ -7,8 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -72,11 +75,17 @@ class ItemPagesTest {
         assertThat(outcome).isInstanceOf(Outcome.Applied.class);
     }
 
+    /** The part after a {@code #} is the body. */
     private static HttpRequest request(String target) {
         URI uri = URI.create(target);
         Map<String, String> fields = Map.of(
                 ConsoleAccess.FIELD, "yes", "authorization", TOKEN.fragment().replace("#token=", "Bearer "));
-        return new HttpRequest(ItemPages.methodOf(uri.getPath()), uri, false, fields, new HttpBody());
+        return new HttpRequest(
+                ItemPages.methodOf(uri.getPath()),
+                uri,
+                false,
+                fields,
+                HttpBody.of(Objects.requireNonNullElse(uri.getFragment(), "")));
     }
 
     private Page ask(String target) {
@@ -97,7 +106,7 @@ class ItemPagesTest {
 
         for (String path :
                 List.of("/queue", "/queues", "/items", "/delete-items", "/retry-items", "/pause", "/resume")) {
-            assertRefusedWithoutChange(path + "?queue=jobs&ids=1-1", 409, "ftq cluster upgrade");
+            assertRefusedWithoutChange(path + "?queue=jobs#ready:1-1@0/0", 409, "ftq cluster upgrade");
         }
     }
 
@@ -125,15 +134,25 @@ class ItemPagesTest {
 
     @Test
     void aChangeAnswersTheStateThatEachItemHad() {
-        start(Level.THIRD);
+        start(Level.NEWEST);
         apply(new QueueCommand.TakeItems(new QueueCommand.Take(List.of(JOBS), 1, 60_000), "w1"));
         apply(new GiveBack(FIRST_LEASE, GiveBack.How.REJECT, 0, "no such address"));
 
         assertThat(ask("/items?queue=jobs&state=dead").text())
                 .contains("\"queue\":\"jobs.dead\",\"state\":\"dead\"", "\"reason\":\"no such address\"", "\"w1\"");
-        assertThat(ask("/retry-items?queue=jobs&ids=1-0,1-1,1-9").text())
-                .isEqualTo("{\"states\":[\"dead\",\"ready\",null]}");
-        assertThat(ask("/delete-items?queue=jobs&ids=1-9,1-0").text()).isEqualTo("{\"states\":[null,\"ready\"]}");
+        String shown = seen();
+        assertThat(ask("/retry-from-start?queue=jobs#" + shown + ",ready:1-9@0/0")
+                        .text())
+                .isEqualTo("{\"states\":[\"ready\",\"dead\",null]}");
+        assertThat(ask("/delete-items?queue=jobs#" + shown).text()).isEqualTo("{\"states\":[\"ready\",null]}");
+    }
+
+    private String seen() {
+        return Pattern.compile("\"seen\":\"([^\"]*)")
+                .matcher(ask("/items?queue=jobs&count=9").text())
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.joining(","));
     }
 
     @ParameterizedTest
@@ -146,16 +165,17 @@ class ItemPagesTest {
                 "/items?queue=jobs&from=7          | 400 | not a cursor",
                 "/items?queue=jobs&id=seven        | 400 | not an item id",
                 "/queues?from=99999999999999999999 | 400 | from is a whole number",
-                "/delete-items?queue=jobs          | 400 | the request names no ids",
-                "/delete-items?queue=jobs&ids=1-0, | 400 | not an item id",
-                "/delete-items?queue=gone&ids=1-0  | 409 | gone",
+                "/delete-items?queue=jobs&ids=1-0  | 400 | reload the page",
+                "/delete-items?queue=jobs#dead:x@0/0 | 400 | not an item id",
+                "/purge-group?queue=jobs&group=a&seen=9999999999:0 | 400 | 9999999999",
+                "/delete-items?queue=gone#dead:1-0@0/0  | 409 | gone",
                 "/failures?queue=jobs&source=done  | 400 | a source is dead, ready or retrying",
                 "/failed-items?queue=jobs&source=dead&cause=x | 400 | not the id of a cause",
                 "/failed-ids?queue=jobs&source=dead&cause=0123456789ab&lastAt=now | 400 | lastAt is a time",
                 "/pause?queue=gone                 | 409 | gone"
             })
     void aWrongRequestIsToldWhatIsWrong(String target, int status, String text) {
-        start(Level.THIRD);
+        start(Level.NEWEST);
 
         assertRefusedWithoutChange(target, status, text);
     }
@@ -165,30 +185,30 @@ class ItemPagesTest {
             strings = {
                 "/batches?",
                 "/batch?",
-                "/close-batch?",
-                "/close-batch-always?",
-                "/remove-batch?",
-                "/purge-group?group=a&",
-                "/move-group?group=a&to=b&",
+                "/close-batch?seen=open:0&",
+                "/close-batch-always?seen=open:0&",
+                "/remove-batch?seen=open:0&",
+                "/purge-group?seen=1:0&group=a&",
+                "/move-group?seen=1:0&group=a&to=b&",
                 "/group-items?group=a&",
                 "/item-status?",
-                "/repair-item?seen=1-0@5/6&",
+                "/repair-item?seen=dead:1-0@5/6&",
                 "/pause-schedule?name=a&",
-                "/cancel-items?ids=1-0&",
-                "/retry-from-start?ids=1-0&",
+                "/cancel-items?",
+                "/retry-from-start?",
                 "/failures?source=retrying&",
-                "/keep-done?time=1h&",
+                "/keep-done?seen=1:0&time=1h&",
                 "/items?state=done&",
                 "/items?state=retrying&"
             })
     void atLevel3BatchesAndDoneItemsNameTheUpgrade(String target) {
         start(Level.THIRD);
-        assertRefusedWithoutChange(target + "queue=jobs&batch=b&id=1-0", 409, "ftq cluster upgrade");
+        assertRefusedWithoutChange(target + "queue=jobs&batch=b&id=1-0#ready:1-0@0/0", 409, "ftq cluster upgrade");
     }
 
     @Test
     void aFilteredPageOfBatchesLeadsToTheNextAndWrongRequestsChangeNothing() {
-        start(Level.FOURTH);
+        start(Level.NEWEST);
         for (int i = 1000; i <= 1500; i++) {
             apply(new QueueCommand.OpenBatch(
                     new BatchDefinition(Label.of("b" + i), Label.of("jobs"), Item.of(1)).withAlways()));
@@ -197,7 +217,7 @@ class ItemPagesTest {
         assertThat(ask("/batches?match=1500").text()).isEqualTo("{\"batches\":[],\"next\":\"b1499\"}");
         assertThat(ask("/batches?state=unfinished&from=b1499").text()).contains("\"b1500\"", "\"next\":null");
         assertRefusedWithoutChange("/batches?state=gone", 400, "a state is unfinished");
-        assertRefusedWithoutChange("/close-batch?batch=other", 409, "there is no batch 'other'");
+        assertRefusedWithoutChange("/close-batch?batch=other&seen=open:0", 409, "there is no batch 'other'");
         assertRefusedWithoutChange("/keep-done?queue=jobs&time=24", 400, "such as 24h");
         assertRefusedWithoutChange("/keep-done?queue=jobs&time=9999d", 400, "days");
     }
