@@ -570,7 +570,8 @@ class ConsoleIT {
 
         cluster.terminate(dead);
         page.await("#problems", "Node " + dead + " does not answer");
-        page.await("#nodes tr:has(:focus)", "does not answer");
+        page.await("#nodes tr[data-key=" + dead + "]", "does not answer");
+        assertThat(page.run("return document.activeElement.textContent;")).isEqualTo(dead.value());
         page.assertFitsEveryWindow("dead-member");
         cluster.terminate(leader);
         page.click("Workers");
