@@ -465,6 +465,34 @@ class DiagnosisTest {
         assertThat(overview.stuckCount()).isEqualTo(30);
     }
 
+    @Test
+    void aBusyQueueIsInABoundedOverviewBeforeIdleOnes() {
+        Stage stage = new Stage();
+        stage.replica.markOutcomes();
+        for (int i = 0; i < 30; i++) {
+            stage.queues.create("q" + i);
+        }
+        stage.queues.add("q29", "x", PushOptions.NONE);
+        stage.apply(new QueueCommand.Pop(GuardedQueues.queue("q29"), 1, false));
+
+        assertThat(stage.replica.queueOverview(10).queues())
+                .anyMatch(queue -> queue.details().summary().label().toString().equals("q29"));
+    }
+
+    @Test
+    void theBacklogOfAPausedGroupHasNoTimeToDrain() {
+        Stage stage = new Stage();
+        stage.pauseOneGroup();
+        stage.push(4_000, PushOptions.NONE.inGroup(Label.of("other"))).warmUp(25 * SECOND);
+
+        QueueDetails queue = stage.replica.queueOverview(9).queues().get(0).details();
+
+        assertThat(queue.traffic().diagnosis().orElseThrow().cause()).isEqualTo("groupPaused");
+        assertThat(queue.traffic().popsPerSecond().orElseThrow())
+                .isGreaterThan(queue.traffic().pushesPerSecond().orElseThrow());
+        assertThat(queue.drainMillis()).isEmpty();
+    }
+
     /** The queue 'jobs' on a node that marks its queues every ten seconds. Its workers are named ann. */
     private static final class Stage {
         final UnreliableCluster cluster = new UnreliableCluster();
