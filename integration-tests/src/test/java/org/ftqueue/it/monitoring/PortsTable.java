@@ -133,6 +133,7 @@ final class PortsTable {
                 caller.page(path)
                         .map(text -> scope(text.contains(OWN), text.contains(OTHER), "none"))
                         .orElse("no");
+            case "/caller" -> once(caller.page(path));
             case "/history.json" ->
                 caller.page(path).isEmpty() ? "no" : scope(hasPast(caller, OWN), hasPast(caller, OTHER), "none");
             default -> each(queue -> item(path, caller, queue));
@@ -146,17 +147,12 @@ final class PortsTable {
 
     /** One query has the parameters of all paths. */
     private Optional<String> item(String path, PortCaller caller, String queue) throws IOException {
-        String query =
-                "?queue=Q&to=Q.dead&batch=Q&name=Q&group=g&id=1-0&ids=1-0&seen=1-0@5/6&source=dead&cause=0123456789ab&time=1h";
-        Optional<String> answer = caller.http(
-                "http",
-                Audience.methodOf(path),
-                path + query.replace("Q", queue),
-                path.equals("/delete-failed") ? "1-0@5/6" : "");
-        if (answer.isPresent() && path.equals("/remove-batch")) {
-            admin.done("batch", "open", queue, "--then", queue, "x");
-        }
-        return answer;
+        String job = "dead:1-0@5/6";
+        // What was seen fits no job, batch or queue, so an allowed request changes nothing.
+        String seen = path.equals("/repair-item") ? job : path.contains("batch") ? "finished:0" : "0:0";
+        String query = "?queue=Q&to=Q.dead&batch=Q&name=Q&group=g&id=1-0&source=dead&cause=0123456789ab&time=1h&seen=";
+        String method = Audience.methodOf(path);
+        return caller.http("http", method, path + query.replace("Q", queue) + seen, method.equals("POST") ? job : "");
     }
 
     /** The team has {@link #OWN} and its dead-letter queue, and the other team has three queues. */
