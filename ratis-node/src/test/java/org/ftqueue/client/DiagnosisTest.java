@@ -473,7 +473,8 @@ class DiagnosisTest {
             stage.queues.create("q" + i);
         }
         stage.queues.add("q29", "x", PushOptions.NONE);
-        stage.apply(new QueueCommand.Pop(GuardedQueues.queue("q29"), 1, false));
+        stage.queues.grant("q29");
+        stage.work(WorkOptions.of("q29"), 10, item -> {}).warmUp(SECOND);
 
         assertThat(stage.replica.queueOverview(10).queues())
                 .anyMatch(queue -> queue.details().summary().label().toString().equals("q29"));
