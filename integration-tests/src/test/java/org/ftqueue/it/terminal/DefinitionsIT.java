@@ -286,7 +286,7 @@ class DefinitionsIT {
 
     @Test
     void aTeamAppliesItsFileWithoutAdminAndKeepsItsOwnRights() throws IOException {
-        done("access grant team read,manage team.*");
+        done("access grant team read,declare team.*");
         InProcessFtq team = as("team");
         String yaml = "scope: team.*\nqueues: {team.a: {maxDeliveries: 3}}\n";
         String apply = "apply --prune --yes";
@@ -296,6 +296,7 @@ class DefinitionsIT {
                 yaml + "schedules: {t: {every: 1d, queue: team.a, item: x}}",
                 1,
                 "you need the right 'push'");
+        refused(team, apply, yaml.replace("maxDeliveries: 3", "dropExpired: true"), 1, "you need the right 'manage'");
         refused(team, apply, yaml + "grants: {team: {team.*: read}}", 1, "only an admin");
         refused(team, apply, yaml.replace("team.*", "t*"), 1, "on the whole scope");
         assertThat(run(team, apply, yaml).out()).contains("rights are not compared", "Applied 1 change.");
