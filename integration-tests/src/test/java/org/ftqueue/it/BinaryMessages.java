@@ -279,6 +279,7 @@ final class BinaryMessages {
     static List<AccessCommand.Query> accessQueries() {
         return List.of(
                 new AccessCommand.Query.Show(),
+                new AccessCommand.Query.ShowAll(),
                 new AccessCommand.Query.Keys(),
                 new AccessCommand.Query.Chat(),
                 new AccessCommand.Query.RevokedCertificates(),

@@ -306,7 +306,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     private boolean isUnknownAtThisLevel(Envelope request) {
-        if (AccessCodec.rightsOfLevelNine(request).isPresent()) {
+        if (AccessCodec.isAboutNarrowRights(request)) {
             return !LevelRule.NARROW_RIGHTS.appliesAt(level);
         }
         return (AccessCodec.isAboutCertificates(request) || AccessCodec.isAboutChat(request))

@@ -117,6 +117,7 @@ class LowerLevelsTest {
             command-push-with              | 2
             command-take                   | 2
             access-query-show              | 2
+            access-query-show-all          | 9
             access-query-sessions          | 3
             access-close-sessions          | 3
             access-grant-chat              | 3

@@ -93,8 +93,31 @@ class AccessControlTest {
             assertThat(((Outcome.Rejected) CommandLevels.notYet(request, "so on")).hint())
                     .isEqualTo("the right 'backup' begins at level 9, and so on");
         }
+        assertThat(((Outcome.Rejected) ask(new AccessCommand.Query.ShowAll())).hint())
+                .isEqualTo("opcode 70 is no access query");
         assertApplied(change(ANN, grant("ben", "push", "*")));
         assertApplied(change(ANN, new AccessCommand.Revoke("ben", Rights.ALL, Optional.empty())));
+    }
+
+    private Outcome ask(AccessCommand.Query query) {
+        return rig.by(BEN, Envelope.read(Machine.ACCESS, AccessCodec.encode(query)));
+    }
+
+    private List<String> shownBy(AccessCommand.Query query) {
+        return AccessCodec.decodeRules(((Outcome.Applied) ask(query)).reply()).grants().stream()
+                .map(grant -> grant.rights().toString())
+                .toList();
+    }
+
+    /** A client of 0.9.0 fails at a right that it does not know. */
+    @Test
+    void onlyTheNewQueryShowsTheNarrowRights() {
+        enable();
+        assertApplied(change(ANN, grant("ben", "backup,monitor", "*")));
+        assertApplied(change(ANN, grant("ben", "push,declare", "jobs")));
+
+        assertThat(shownBy(new AccessCommand.Query.Show())).containsExactly("push");
+        assertThat(shownBy(new AccessCommand.Query.ShowAll())).containsExactly("backup,monitor", "push,declare");
     }
 
     @Test

@@ -88,7 +88,7 @@ class DeclareRightTest {
     }
 
     private List<AccessGrant> grants() {
-        Envelope show = Envelope.read(Machine.ACCESS, AccessCodec.encode(new AccessCommand.Query.Show()));
+        Envelope show = Envelope.read(Machine.ACCESS, AccessCodec.encode(new AccessCommand.Query.ShowAll()));
         return AccessCodec.decodeRules(((Outcome.Applied) rig.by(ADMIN, show)).reply())
                 .grants();
     }

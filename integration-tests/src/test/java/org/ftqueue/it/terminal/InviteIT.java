@@ -167,7 +167,7 @@ class InviteIT {
         }
 
         String relay = Outbox.checkpointQueue(database).toString();
-        assertDenied(shop, "queue purge " + relay + " --yes");
+        assertDenied(shop, "queue destroy " + relay + " --force --yes");
         assertDenied(
                 invited("billing --role worker --queues billing.*"),
                 "queue create " + relay,

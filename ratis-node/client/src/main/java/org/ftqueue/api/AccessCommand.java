@@ -210,6 +210,9 @@ public sealed interface AccessCommand {
         /** Answer: the {@link AccessRules}, with the rights of the caller only if it is no {@link Right#ADMIN}. */
         record Show() implements Query {}
 
+        /** As {@link Show}, from level 9. Only this answer has the rights of that level, at which a client of 0.9.0 would fail. */
+        record ShowAll() implements Query {}
+
         /** Answer: a {@link KeyInfo} for each access key. */
         record Keys() implements Query {}
 

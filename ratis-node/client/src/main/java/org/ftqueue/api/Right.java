@@ -21,9 +21,7 @@ public enum Right {
     /** To download a backup of the whole cluster. From level 9. */
     BACKUP(64),
     /** To read all metrics of the cluster. From level 9. */
-    MONITOR(128),
-    /** The rights of a newer node that this version does not know. No set has it, since this version knows all eight bits. */
-    UNKNOWN(0);
+    MONITOR(128);
 
     private final int code;
 
@@ -31,7 +29,7 @@ public enum Right {
         this.code = code;
     }
 
-    /** One bit, so that several rights are a sum; 0 for {@link #UNKNOWN}. */
+    /** One bit, so that several rights are a sum. */
     public int code() {
         return code;
     }
@@ -43,7 +41,7 @@ public enum Right {
 
     public static Optional<Right> ofWord(String word) {
         return Arrays.stream(values())
-                .filter(right -> right != UNKNOWN && right.word().equals(word))
+                .filter(right -> right.word().equals(word))
                 .findFirst();
     }
 }

@@ -44,14 +44,6 @@ public record Rights(int codes) {
         return all;
     }
 
-    /** Returns these rights for a command or stored data, or throws {@link IllegalArgumentException} if one is {@link Right#UNKNOWN}. */
-    public Rights requireKnown() {
-        if (has(Right.UNKNOWN)) {
-            throw new IllegalArgumentException("rights " + codes + " do not exist");
-        }
-        return this;
-    }
-
     public boolean has(Right right) {
         return (codes & right.code()) != 0;
     }

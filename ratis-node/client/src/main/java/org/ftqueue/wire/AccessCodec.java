@@ -37,6 +37,7 @@ public final class AccessCodec {
     private static final int SESSIONS = 0x43;
     private static final int REVOKED_CERTIFICATES = 0x44;
     private static final int CHAT_RULES = 0x45;
+    private static final int SHOW_ALL = 0x46;
     private static final int HASH_BYTES = 32;
 
     /** In place of the time that is left of a key without an end. */
@@ -94,6 +95,9 @@ public final class AccessCodec {
         if (query instanceof AccessCommand.Query.RevokedCertificates) {
             return new byte[] {REVOKED_CERTIFICATES};
         }
+        if (query instanceof AccessCommand.Query.ShowAll) {
+            return new byte[] {SHOW_ALL};
+        }
         if (query instanceof AccessCommand.Query.Chat) {
             return new byte[] {CHAT_RULES};
         }
@@ -146,6 +150,7 @@ public final class AccessCodec {
         int opcode = in.u8("opcode");
         return switch (opcode) {
             case SHOW -> new AccessCommand.Query.Show();
+            case SHOW_ALL -> new AccessCommand.Query.ShowAll();
             case CHAT_RULES -> new AccessCommand.Query.Chat();
             case KEYS -> new AccessCommand.Query.Keys();
             case REVOKED_CERTIFICATES -> new AccessCommand.Query.RevokedCertificates();
@@ -187,6 +192,13 @@ public final class AccessCodec {
                         || request.kind() == Envelope.Kind.READ && opcode == CHAT_RULES);
     }
 
+    /** Returns whether the request names or lists the rights of level 9. */
+    public static boolean isAboutNarrowRights(Envelope request) {
+        int opcode = request.command().length == 0 ? 0 : request.command()[0];
+        return (request.machine() == Machine.ACCESS && request.kind() == Envelope.Kind.READ && opcode == SHOW_ALL)
+                || rightsOfLevelNine(request).isPresent();
+    }
+
     /** Returns the rights that a request grants or revokes, if one of them begins at level 9; empty for every other request. */
     public static Optional<Rights> rightsOfLevelNine(Envelope request) {
         if (request.machine() != Machine.ACCESS || request.kind() != Envelope.Kind.COMMAND) {
@@ -225,6 +237,7 @@ public final class AccessCodec {
             case SET_CHAT_MODE -> "access-set-chat-mode";
             case CHAT_RULES -> "access-chat-rules";
             case SHOW -> "access-show";
+            case SHOW_ALL -> "access-show-all";
             case KEYS -> "access-keys";
             default -> "malformed";
         };

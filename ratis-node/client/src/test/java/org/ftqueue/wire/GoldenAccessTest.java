@@ -58,6 +58,8 @@ class GoldenAccessTest {
 
     private static Map<String, AccessCommand.Query> queries() {
         return new TreeMap<>(Map.of(
+                "access-query-show-all",
+                new AccessCommand.Query.ShowAll(),
                 "access-query-show",
                 new AccessCommand.Query.Show(),
                 "access-query-chat-rules",

@@ -31,9 +31,7 @@ class StableCodesTest {
                 "OPEN=1 CLOSE=2 COMMAND=3 READ=4 KEEP_ALIVE=5 FOUND=6 DIGEST=7 RAISE_LEVEL=8 BACKLOG=9 SCHEDULE=10 CERTIFICATES=11");
         assertCodes(Machine.values(), Machine::code, "QUEUE=1 CHAT=2 ACCESS=3");
         assertCodes(
-                Right.values(),
-                Right::code,
-                "READ=1 PUSH=2 TAKE=4 MANAGE=8 ADMIN=16 DECLARE=32 BACKUP=64 MONITOR=128 UNKNOWN=0");
+                Right.values(), Right::code, "READ=1 PUSH=2 TAKE=4 MANAGE=8 ADMIN=16 DECLARE=32 BACKUP=64 MONITOR=128");
         assertCodes(Identity.Kind.values(), Identity.Kind::code, "UNKNOWN=0 CLIENT=1 NODE=2 OTHER=255");
     }
 

@@ -453,7 +453,16 @@ public final class AccessStateMachine {
                 : rules.grants().stream()
                         .filter(grant -> who.equals(Optional.of(Identity.client(grant.name()))))
                         .toList();
-        return new Outcome.Applied(at, AccessCodec.rules(new AccessRules(enabled, shown)));
+        List<AccessGrant> readable = query instanceof AccessCommand.Query.ShowAll ? shown : belowLevelNine(shown);
+        return new Outcome.Applied(at, AccessCodec.rules(new AccessRules(enabled, readable)));
+    }
+
+    private static List<AccessGrant> belowLevelNine(List<AccessGrant> grants) {
+        Rights later = Rights.ALL.minus(Rights.BELOW_LEVEL_NINE);
+        return grants.stream()
+                .filter(grant -> !grant.rights().minus(later).isEmpty())
+                .map(grant -> new AccessGrant(grant.name(), grant.rights().minus(later), grant.pattern()))
+                .toList();
     }
 
     // ---- snapshots

@@ -5,7 +5,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.wire.AccessCodec;
 
-/** Whether the chosen cluster enforces rights. */
+/** Whether the chosen cluster enforces rights, and which it has granted. */
 public final class AccessState {
     private AccessState() {}
 
@@ -26,6 +26,19 @@ public final class AccessState {
                 return false;
             }
             throw failure;
+        }
+    }
+
+    /** Reads the grants that the caller may see, at any level that has access control. Blocks. */
+    public static Operations.Done readRules(Operations operations) {
+        try {
+            return operations.read(new AccessCommand.Query.ShowAll());
+        } catch (Failure failure) {
+            if (!failure.isRejected(Reason.NOT_YET)) {
+                throw failure;
+            }
+            // An operator reviews the grants before the raise to level 9.
+            return operations.read(new AccessCommand.Query.Show());
         }
     }
 

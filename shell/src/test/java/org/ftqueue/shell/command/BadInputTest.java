@@ -280,7 +280,7 @@ class BadInputTest {
             2 | chat is a right on the whole cluster; name it alone | access revoke ann chat jobs
             2 | there are read, push, take, manage, admin, declare, backup, monitor, chat | access grant ann talk
             2 | backup is a right on the whole cluster, not on 'a' | access grant ann backup a
-            7 | an invitation needs TLS | invite ann --role admin --out ann.context
+            7 | an invitation needs TLS | invite ann --role admin --out ann.context --connect 127.0.0.1:1
             2 | is not a mode of chat; there are on, open and off | access chat shut
             2 | --log-lines is 1 to 100000, not 0 | support-dump --log-lines 0
             7 | there is no directory nowhere to write to | support-dump --out nowhere/x.zip

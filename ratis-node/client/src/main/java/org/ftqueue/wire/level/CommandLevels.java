@@ -25,7 +25,7 @@ public final class CommandLevels {
     /** The number of the level, or {@link #UNKNOWN}. */
     public static int of(Envelope envelope) {
         if (envelope.machine() == Machine.ACCESS) {
-            if (AccessCodec.rightsOfLevelNine(envelope).isPresent()) {
+            if (AccessCodec.isAboutNarrowRights(envelope)) {
                 return 9;
             }
             // Whatever it is: a replica of the first release cannot even read an entry that names this machine.
@@ -67,6 +67,9 @@ public final class CommandLevels {
                                 .list()
                                 .get(0)
                                 .word() + "'";
+            }
+            if (AccessCodec.isAboutNarrowRights(envelope)) {
+                return "listing the rights declare, backup and monitor";
             }
             if (AccessCodec.isAboutChat(envelope)) {
                 return "the right to chat and its switch";

@@ -9,6 +9,7 @@ import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.invocation.AccessState;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -36,7 +37,7 @@ final class AccessShow extends ShellCommand {
     @Override
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);
-        Operations.Done done = operations.read(new AccessCommand.Query.Show());
+        Operations.Done done = AccessState.readRules(operations);
         AccessRules rules = Replies.accessRules(done.applied());
         ChatRules chat = chatRules(operations);
         List<Row> rows = new ArrayList<>();

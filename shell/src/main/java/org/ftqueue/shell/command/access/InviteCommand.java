@@ -21,6 +21,7 @@ import org.ftqueue.env.Randomness;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.AccessState;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
@@ -122,10 +123,7 @@ public final class InviteCommand extends ShellCommand {
         NodeStatus node = view.leaderOrFurthest()
                 .orElseThrow(() -> new Failure(ExitCode.UNAVAILABLE, "no node answers, so nobody was invited"));
         requireLevel(node);
-        requireOnlyTheRole(
-                Replies.accessRules(
-                        operations.read(new AccessCommand.Query.Show()).applied()),
-                grants);
+        requireOnlyTheRole(Replies.accessRules(AccessState.readRules(operations).applied()), grants);
 
         Optional<AccessKey> kept = files.earlierKey(node.cluster(), name).filter(key -> validKeys.contains(key.id()));
         AccessKey key = kept.orElseGet(() ->

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
-import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.BatchInfo;
@@ -35,6 +34,7 @@ import org.ftqueue.shell.command.queue.QueueDescriptions;
 import org.ftqueue.shell.command.queue.VisibilityTimeout;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
+import org.ftqueue.shell.invocation.AccessState;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.statemachine.machine.Glob;
@@ -78,7 +78,7 @@ record ClusterDefinitions(
                 .readWaiting(FtqClient::schedules)
                 .forEach(schedule -> schedules.put(schedule.definition().name(), schedule));
         AccessRules access = AccessCodec.decodeRules(
-                operations.read(new AccessCommand.Query.Show()).applied().reply());
+                AccessState.readRules(operations).applied().reply());
         return new ClusterDefinitions(
                 queues,
                 schedules,
