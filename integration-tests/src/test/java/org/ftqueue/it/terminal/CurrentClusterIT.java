@@ -15,11 +15,15 @@ class CurrentClusterIT {
     static final Desk DESK = new Desk();
 
     @Test
-    void anOpenShellStaysWithItsClusterUntilItIsToldOtherwise() {
+    void anOpenShellStaysWithItsClusterUntilItIsToldOtherwise() throws IOException {
         UserEnvironment user = UserEnvironment.at(DESK.home());
         InProcessFtq other = new InProcessFtq(user);
         Path two = DESK.home().resolve("two");
-        other.run("use", DESK.cluster().directory().toString());
+        // Commands return only to a cluster that has the mark of 'ftq local'.
+        Path one = Files.createDirectory(DESK.home().resolve("one"));
+        Files.copy(DESK.cluster().file(), one.resolve("cluster.yaml"));
+        Files.createFile(one.resolve("founded"));
+        other.run("use", one.toString());
         TerminalSession shell = DESK.terminal(120, 24, Desk.XTERM, user);
         DESK.awaitPrompt(shell);
 

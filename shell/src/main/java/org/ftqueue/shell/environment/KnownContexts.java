@@ -94,7 +94,7 @@ public final class KnownContexts {
         try {
             return new Context(ContextFile.readRemembered(own), Optional.of(name), Optional.of(own));
         } catch (IOException e) {
-            throw Failure.configuration(e.getMessage() + ", after 'ftq use --forget " + name + "'");
+            throw Failure.configuration(e.getMessage() + ", after 'ftq use --forget " + ShellWord.of(name) + "'");
         }
     }
 

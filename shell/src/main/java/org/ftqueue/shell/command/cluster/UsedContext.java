@@ -24,6 +24,7 @@ import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.LearnedMembers;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.Tls;
 
 /** Turns the argument of {@code ftq use} into a remembered context. A silent cluster is remembered too. Blocks. */
@@ -136,7 +137,7 @@ final class UsedContext {
     private static ContextFile withCredentials(ContextFile context, Credentials credentials) {
         if (context.holdsIdentity() && !credentials.isEmpty()) {
             throw Failure.usage("this context holds its own identity; for another one, give the addresses: 'ftq use "
-                    + context.addresses().get(0) + " --certificate FILE --as NAME'");
+                    + ShellWord.of(context.addresses().get(0)) + " --certificate FILE --as NAME'");
         }
         return Invocation.checked(() -> credentials.namedIn(context));
     }
