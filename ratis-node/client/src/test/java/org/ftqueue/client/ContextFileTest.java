@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import org.ftqueue.client.ContextFile.Key;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.Test;
@@ -77,7 +76,7 @@ class ContextFileTest {
         Files.delete(file);
         Files.writeString(file, text.substring(0, text.indexOf("111")));
         assertThat(tls.key()).contains(KEY);
-        ContextFile.read(FIXTURE).with(Key.ACCESS_KEY, next.text()).write(file);
+        ContextFile.read(FIXTURE).with(ContextFile.Key.ACCESS_KEY, next.text()).write(file);
         assertThat(tls.key()).contains(next);
     }
 

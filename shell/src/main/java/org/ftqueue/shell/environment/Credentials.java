@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.client.ContextFile;
-import org.ftqueue.client.ContextFile.Key;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.KeyFile;
@@ -83,10 +82,10 @@ public record Credentials(
         key.ifPresent(Credentials::read);
         ContextFile changed = context;
         for (var line : Map.of(
-                        Key.CERTIFICATE_FILE, certificate,
-                        Key.ACCESS_KEY_FILE, key,
-                        Key.PRIVATE_KEY_FILE, privateKey,
-                        Key.AUTHORITY_FILE, authority)
+                        ContextFile.Key.CERTIFICATE_FILE, certificate,
+                        ContextFile.Key.ACCESS_KEY_FILE, key,
+                        ContextFile.Key.PRIVATE_KEY_FILE, privateKey,
+                        ContextFile.Key.AUTHORITY_FILE, authority)
                 .entrySet()) {
             Optional<String> path = line.getValue()
                     .map(file -> file.toAbsolutePath().normalize().toString());
@@ -94,7 +93,7 @@ public record Credentials(
                 changed = changed.with(line.getKey(), path.orElse(""));
             }
         }
-        return clusterName.isPresent() ? changed.with(Key.CLUSTER, clusterName.get()) : changed;
+        return clusterName.isPresent() ? changed.with(ContextFile.Key.CLUSTER, clusterName.get()) : changed;
     }
 
     /** Whether the certificate is one's own, and not only that of an authority. */

@@ -8,12 +8,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.client.ContextFile;
-import org.ftqueue.client.ContextFile.Key;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.text.ShellWord;
@@ -134,7 +134,7 @@ public final class KnownContexts {
                 }
             }
             String name = valid(wish);
-            Optional<String> identity = context.get(Key.IDENTITY).filter(any -> isTaken(name, all));
+            Optional<String> identity = context.get(ContextFile.Key.IDENTITY).filter(any -> isTaken(name, all));
             return keep(free(identity.map(own -> valid(name + "-" + own)).orElse(name), all), context, all);
         });
     }
@@ -142,14 +142,20 @@ public final class KnownContexts {
     /** Returns the new context, with the addresses that were given for the old one after its own. */
     private static ContextFile joined(ContextFile next, ContextFile old) {
         List<NodeAddress> addresses = Stream.of(next, old)
-                .flatMap(context -> context.addresses(Key.ADDRESSES).stream())
+                .flatMap(context -> context.addresses(ContextFile.Key.ADDRESSES).stream())
                 .distinct()
-                .limit(Math.max(MOST_ADDRESSES, next.addresses(Key.ADDRESSES).size()))
+                .limit(Math.max(
+                        MOST_ADDRESSES,
+                        next.addresses(ContextFile.Key.ADDRESSES).size()))
                 .toList();
-        ContextFile joined = next.with(Key.ADDRESSES, NodeAddress.join(addresses));
-        if (next.get(Key.CLUSTER_ID).isEmpty()) {
+        ContextFile joined = next.with(ContextFile.Key.ADDRESSES, NodeAddress.join(addresses));
+        if (next.get(ContextFile.Key.CLUSTER_ID).isEmpty()) {
             // The cluster is silent, so what it told before still counts.
-            for (Key key : List.of(Key.CLUSTER, Key.CLUSTER_ID, Key.MEMBERS, Key.REACHABLE)) {
+            for (ContextFile.Key key : List.of(
+                    ContextFile.Key.CLUSTER,
+                    ContextFile.Key.CLUSTER_ID,
+                    ContextFile.Key.MEMBERS,
+                    ContextFile.Key.REACHABLE)) {
                 joined = joined.with(key, next.get(key).or(() -> old.get(key)).orElse(""));
             }
         }
@@ -244,7 +250,7 @@ public final class KnownContexts {
     private void writeContext(String name, ContextFile context) {
         Path own = fileOf(name);
         try {
-            FileAccess.createDirectory(own.getParent());
+            FileAccess.createDirectory(Objects.requireNonNull(own.getParent()));
             context.write(own);
         } catch (IOException e) {
             throw Failure.notKept(own, e);

@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.ftqueue.client.ContextFile;
-import org.ftqueue.client.ContextFile.Key;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeProbe;
 
@@ -66,11 +65,11 @@ public record LearnedMembers(UUID clusterId, List<NodeAddress> members) {
     }
 
     private boolean areIn(ContextFile context) {
-        return isOfThisCluster(context) && context.get(Key.MEMBERS).equals(Optional.of(text()));
+        return isOfThisCluster(context) && context.get(ContextFile.Key.MEMBERS).equals(Optional.of(text()));
     }
 
     private boolean isOfThisCluster(ContextFile context) {
-        return context.get(Key.CLUSTER_ID).equals(Optional.of(clusterId.toString()));
+        return context.get(ContextFile.Key.CLUSTER_ID).equals(Optional.of(clusterId.toString()));
     }
 
     private String text() {
@@ -81,15 +80,15 @@ public record LearnedMembers(UUID clusterId, List<NodeAddress> members) {
     public ContextFile addedTo(ContextFile context) {
         boolean reachable = isOneReachable();
         List<NodeAddress> now = NodeAddress.parseList(text());
-        List<NodeAddress> given = new ArrayList<>(context.addresses(Key.ADDRESSES));
+        List<NodeAddress> given = new ArrayList<>(context.addresses(ContextFile.Key.ADDRESSES));
         if (reachable && isOfThisCluster(context)) {
-            List<NodeAddress> before = context.addresses(Key.REACHABLE);
+            List<NodeAddress> before = context.addresses(ContextFile.Key.REACHABLE);
             given.removeIf(address -> before.contains(address) && !now.contains(address));
         }
-        return context.with(Key.ADDRESSES, NodeAddress.join(given.isEmpty() ? now : given))
-                .with(Key.CLUSTER_ID, clusterId.toString())
-                .with(Key.MEMBERS, text())
-                .with(Key.REACHABLE, reachable ? text() : "");
+        return context.with(ContextFile.Key.ADDRESSES, NodeAddress.join(given.isEmpty() ? now : given))
+                .with(ContextFile.Key.CLUSTER_ID, clusterId.toString())
+                .with(ContextFile.Key.MEMBERS, text())
+                .with(ContextFile.Key.REACHABLE, reachable ? text() : "");
     }
 
     private boolean isOneReachable() {

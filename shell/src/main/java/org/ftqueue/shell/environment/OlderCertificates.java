@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.client.ContextFile;
-import org.ftqueue.client.ContextFile.Key;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.text.TextReader;
 
@@ -13,8 +12,12 @@ import org.ftqueue.text.TextReader;
  * line has the addresses and then {@link #COLUMNS}, with tabs between them.
  */
 final class OlderCertificates {
-    private static final List<Key> COLUMNS =
-            List.of(Key.CERTIFICATE_FILE, Key.ACCESS_KEY_FILE, Key.PRIVATE_KEY_FILE, Key.AUTHORITY_FILE, Key.CLUSTER);
+    private static final List<ContextFile.Key> COLUMNS = List.of(
+            ContextFile.Key.CERTIFICATE_FILE,
+            ContextFile.Key.ACCESS_KEY_FILE,
+            ContextFile.Key.PRIVATE_KEY_FILE,
+            ContextFile.Key.AUTHORITY_FILE,
+            ContextFile.Key.CLUSTER);
 
     private OlderCertificates() {}
 

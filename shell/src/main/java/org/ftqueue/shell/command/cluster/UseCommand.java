@@ -22,9 +22,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "use",
         description = {
-            "Choose the current context, or list the remembered ones. A context is a cluster and your identity there.",
-            "The current context applies to later ftq commands without --connect, --dir, --context, FTQ_CONNECT or",
-            "FTQ_CONTEXT. In a script or at the prompt, the choice applies only to that shell.",
+            "Choose the current context, or list the remembered ones.",
+            "A context is a cluster and your identity there. The current one applies to later commands",
+            "without --connect, --dir, --context, FTQ_CONNECT or FTQ_CONTEXT. In a script or at the",
+            "prompt, the choice applies only to that shell.",
             "Plain output has four columns, separated by tabs: name, current, state, place."
         },
         footer = {

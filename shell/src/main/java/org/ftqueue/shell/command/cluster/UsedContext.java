@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.client.ContextFile;
-import org.ftqueue.client.ContextFile.Key;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.shell.environment.ClusterChoice;
@@ -114,13 +113,13 @@ final class UsedContext {
 
     /** Behind a tunnel, an address of the context may lead to another cluster today, so the node there decides. */
     private boolean leadsTo(List<NodeAddress> addresses, ContextFile known) {
-        boolean wereGiven = known.addresses(Key.ADDRESSES).containsAll(addresses);
-        if (!wereGiven && !known.addresses(Key.REACHABLE).containsAll(addresses)) {
+        boolean wereGiven = known.addresses(ContextFile.Key.ADDRESSES).containsAll(addresses);
+        if (!wereGiven && !known.addresses(ContextFile.Key.REACHABLE).containsAll(addresses)) {
             return false;
         }
-        ContextFile only = known.with(Key.ADDRESSES, NodeAddress.join(addresses))
-                .with(Key.REACHABLE, "")
-                .with(Key.CLUSTER_ID, "");
+        ContextFile only = known.with(ContextFile.Key.ADDRESSES, NodeAddress.join(addresses))
+                .with(ContextFile.Key.REACHABLE, "")
+                .with(ContextFile.Key.CLUSTER_ID, "");
         ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, Context.of(only));
         if (choice.isGroup()) {
             return true;
@@ -128,10 +127,11 @@ final class UsedContext {
         ClusterView view = view(choice);
         Optional<String> id = view.clusterId().map(UUID::toString);
         if (id.isEmpty() || !wereGiven) {
-            return wereGiven || (id.isPresent() && id.equals(known.get(Key.CLUSTER_ID)));
+            return wereGiven || (id.isPresent() && id.equals(known.get(ContextFile.Key.CLUSTER_ID)));
         }
         // A restored cluster has a new id.
-        return known.get(Key.CLUSTER).isEmpty() || known.get(Key.CLUSTER).equals(view.name());
+        return known.get(ContextFile.Key.CLUSTER).isEmpty()
+                || known.get(ContextFile.Key.CLUSTER).equals(view.name());
     }
 
     private static ContextFile withCredentials(ContextFile context, Credentials credentials) {
@@ -157,7 +157,8 @@ final class UsedContext {
         Optional<String> answered =
                 choice.nodes().get(0).tls().flatMap(Tls::clusterReached).or(view::name);
         ContextFile named = context.with(
-                Key.CLUSTER, context.get(Key.CLUSTER).or(() -> answered).orElse(""));
+                ContextFile.Key.CLUSTER,
+                context.get(ContextFile.Key.CLUSTER).or(() -> answered).orElse(""));
         return new Asked(
                 LearnedMembers.of(view).map(members -> members.addedTo(named)).orElse(named), choice.title(answered));
     }
@@ -165,7 +166,7 @@ final class UsedContext {
     private ClusterView view(ClusterChoice choice) {
         ClusterView quick = ClusterView.of(choice, shell.patience());
         boolean isNew = choice.context()
-                .flatMap(own -> own.content().get(Key.CLUSTER_ID))
+                .flatMap(own -> own.content().get(ContextFile.Key.CLUSTER_ID))
                 .isEmpty();
         return isNew && quick.answering().isEmpty()
                 ? ClusterView.of(choice, Collections.min(List.of(shell.deadline(), FIRST_ANSWER)))

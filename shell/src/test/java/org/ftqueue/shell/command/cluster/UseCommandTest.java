@@ -11,7 +11,6 @@ import java.util.Optional;
 import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.Validity;
 import org.ftqueue.client.ContextFile;
-import org.ftqueue.client.ContextFile.Key;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.environment.ClusterPlace;
@@ -204,7 +203,7 @@ class UseCommandTest {
     @Test
     void aFileIsCopiedAndReplacesOnlyTheSameIdentity() throws IOException {
         ContextFile shop = invitation();
-        world.build().state().remember("prod", shop.with(Key.IDENTITY, "admin"));
+        world.build().state().remember("prod", shop.with(ContextFile.Key.IDENTITY, "admin"));
         assertThat(current()).isEqualTo(one.toString());
         Path file = temporary.resolve("shop.context");
         shop.write(file);
@@ -213,7 +212,7 @@ class UseCommandTest {
         assertThat(world.err()).contains("'ftq use --forget prod'");
 
         AccessKey renewed = AccessKey.of(new byte[AccessKey.RANDOM_BYTES]);
-        shop.with(Key.ACCESS_KEY, renewed.text()).write(file);
+        shop.with(ContextFile.Key.ACCESS_KEY, renewed.text()).write(file);
         assertThat(world.run("use", file.toString())).isZero();
         Files.delete(file);
 
@@ -245,7 +244,7 @@ class UseCommandTest {
 
     private static ContextFile invitation() throws IOException {
         return ContextFile.read(Path.of("../ratis-node/client/src/test/resources/format-1.context"))
-                .with(Key.ADDRESSES, "127.0.0.1:3");
+                .with(ContextFile.Key.ADDRESSES, "127.0.0.1:3");
     }
 
     @Test
