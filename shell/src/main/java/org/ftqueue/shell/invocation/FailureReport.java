@@ -136,7 +136,13 @@ public final class FailureReport {
         String name = command.getCommandSpec().qualifiedName();
         Optional<String> option = DashedWords.unknownOption(command, words);
         Optional<String> split = firstError(SplitValue.candidates(command, words));
-        if (option.isPresent()) {
+        CommandLine root = command.getCommandSpec().root().commandLine();
+        if (!words.isEmpty()
+                && !words.get(0).startsWith("-")
+                && !root.getSubcommands().containsKey(words.get(0))) {
+            // The parser passes over the first word of 'create queue jobs', and would blame the last.
+            report(unknownCommand(root, words.get(0)));
+        } else if (option.isPresent()) {
             report(unknownOption(command, option.get()));
         } else if (split.isPresent() && thrown instanceof UnmatchedArgumentException) {
             report(split.get());
@@ -177,6 +183,12 @@ public final class FailureReport {
         return splits.stream().flatMap(split -> split.error().stream()).findFirst();
     }
 
+    private static String unknownCommand(CommandLine parent, String word) {
+        String name = parent.getCommandSpec().qualifiedName();
+        return "'" + name + "' has no command '" + word + "'; "
+                + Nearest.command(parent, word).orElse("see '" + name + " --help'");
+    }
+
     private static String unknownOption(CommandLine command, String option) {
         String line = "'" + command.getCommandSpec().qualifiedName() + "' has no option '" + option + "'";
         return line + "; "
@@ -192,8 +204,7 @@ public final class FailureReport {
                     + Nearest.option(command, word).orElse(see);
         }
         if (!command.getSubcommands().isEmpty()) {
-            return "'" + name + "' has no command '" + word + "'; "
-                    + Nearest.command(command, word).orElse(see);
+            return unknownCommand(command, word);
         }
         return "unexpected argument '" + word + "' for '" + name + "'; " + see;
     }

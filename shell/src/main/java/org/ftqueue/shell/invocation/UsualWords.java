@@ -32,7 +32,7 @@ final class UsualWords {
             queue cancel = abort
             queue retry = requeue redrive replay kick
             queue failures = failed errors dead dlq
-            queue delete = del xdel
+            queue delete = remove del xdel
             queue destroy = rm drop delete-queue delete_queue
             queue purge = clear flush truncate purge-queue purge_queue
             work = subscribe sub listen

@@ -26,6 +26,8 @@ class BadInputTest {
             2 | 'ftq' has no command 'que'; did you mean 'queue'? | que list
             2 | 'ftq queue' has no command 'peek'; did you mean 'top'? | queue peek jobs
             2 | 'ftq' has no command 'peek'; did you mean 'queue top'? | peek jobs
+            2 | 'ftq' has no command 'describe'; did you mean 'queue show'? | describe queue jobs
+            2 | did you mean 'delete'? | queue remove jobs 1-0
             2 | 'ftq' has no command 'exit'; alone on a line it leaves the shell | exit now
             2 | 'ftq' has no command 'quue'; did you mean 'queue'? | quue --help
             2 | 'ftq queue' has no command 'psh'; did you mean 'push'? | queue psh -h
