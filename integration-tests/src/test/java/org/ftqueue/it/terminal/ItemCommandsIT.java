@@ -113,7 +113,9 @@ class ItemCommandsIT {
         String id = pushed("known", "a").get(0);
         String line =
                 "ftq: queue 'known' has no item 999-7; it is done, cancelled, deleted or in another queue, or the id is wrong";
-        assertThat(run("queue items known 999-7 -o json")).isEqualTo(new FtqCommand.Ended(1, "", line + "\n"));
+        String json = "{\"error\":\"" + line.substring("ftq: ".length())
+                + "\",\"exitCode\":1,\"reason\":null,\"requestId\":null,\"details\":[]}\n";
+        assertThat(run("queue items known 999-7 -o json")).isEqualTo(new FtqCommand.Ended(1, "", json));
         assertThat(run("queue retry known " + id))
                 .isEqualTo(new FtqCommand.Ended(0, "0\n", "not retried, since ready already: " + id + "\n"));
         assertThat(run("queue delete known 999-7 " + id))
