@@ -18,6 +18,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LoginId;
@@ -232,6 +233,9 @@ class BinaryAccessTest {
             return parts.operations().stream()
                     .map(part -> new EveryRequest(Machine.QUEUE, false, QueueOps.encode(part)))
                     .allMatch(part -> allows(part, held));
+        } else if (operation.equals("if-unchanged")) {
+            var guarded = (JobCommand.IfUnchanged) QueueOps.decodeCommand(request.bytes());
+            return allows(new EveryRequest(Machine.QUEUE, false, QueueOps.encode(guarded.command())), held);
         } else if (operation.equals("configure")
                 && QueueOps.decodeCommand(request.bytes()) instanceof QueueCommand.Configure change) {
             boolean redirects = change.singleOptions().deadLetters().isPresent();
