@@ -80,7 +80,8 @@ class NodeMetricsTest {
                     10,
                     traffic,
                     new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6, 0), 11, 7, 9, 8),
-                    Map.of("noWorker", 90_000L))));
+                    Map.of("noWorker", 90_000L),
+                    1)));
             String name = "queue=\"a \\\"b\\\\c\\\"\\nftqueue_live 0 <é>\"";
             assertThat(metrics.text().lines())
                     .contains(
