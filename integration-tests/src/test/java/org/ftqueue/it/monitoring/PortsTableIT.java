@@ -113,6 +113,7 @@ class PortsTableIT {
                     .with("FTQ_CERTIFICATE", certificate("admin").toString()));
             createQueues(admin);
             ROLES.forEach(role -> invite(admin, role));
+            assertThat(admin.run("console").err()).contains("asks for an access key");
 
             aNodeThatHasNotCaughtUpShowsOnlyItself(cluster, admin);
             aTeamsFiguresCountOnlyItsQueues(invited(cluster, N1, "worker"), invited(cluster, N1, "monitor"));

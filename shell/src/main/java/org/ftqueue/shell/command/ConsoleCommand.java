@@ -77,6 +77,10 @@ final class ConsoleCommand extends ShellCommand {
         if (consoles.stream().anyMatch(console -> console.whyNoToken().equals(NEEDS_KEY))) {
             output.remark(NEEDS_KEY.orElseThrow());
         } else if (consoles.stream().allMatch(console -> console.whyNoToken().isPresent())) {
+            if (consoles.get(0).address().startsWith("https:")) {
+                output.remark("with access control, the console asks for an access key, and takes no token;"
+                        + " 'ftq access key NAME' makes one");
+            }
             output.remark(
                     "no token is included: " + consoles.get(0).whyNoToken().orElseThrow()
                             + "; run 'ftq console --config FILE' on a node's machine, with its user and its FTQ_DATA");
