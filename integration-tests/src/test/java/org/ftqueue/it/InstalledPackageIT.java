@@ -30,7 +30,7 @@ class InstalledPackageIT {
             ftq queue pop shop.mail --context shop.context --deadline 1m
             test $(stat -c %U:%a /etc/ftqueue/certs/n1.pem) = ftqueue:600
             cmp /etc/ftqueue/certs/n1.pem prod/certs/n1.pem
-            ls /mnt/backups/prod-*.ftqb
+            ls /srv/backups/prod-*.ftqb
             """;
 
     /** Removing left the data, and purging leaves it too, with the certificate. */

@@ -203,7 +203,7 @@ class RestoreDrillIT {
     private String local(String commands) {
         // The variables name the cluster here, and the timer has its default directory.
         return commands.replace(" --context prod", "")
-                .replace("/mnt/backups", "/var/lib/ftqueue-backups")
+                .replace("/srv/backups", "/var/lib/ftqueue-backups")
                 .replaceAll("/(etc|var/lib)/ftqueue", Matcher.quoteReplacement(root.toString()) + "$0");
     }
 

@@ -16,6 +16,7 @@ import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.text.AddressList;
+import org.ftqueue.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -69,7 +70,7 @@ public final class InitCommand extends ShellCommand {
         if (!Files.exists(directory.configuration()) && Files.exists(ContextFile.fileOf(state.path(), name))) {
             throw Failure.configuration("the context " + name + " exists, but " + directory.path()
                     + " has no cluster; name that cluster's directory with --out. For a new cluster, choose another"
-                    + " name, or run 'ftq use --forget " + name + "'");
+                    + " name, or run 'ftq use --forget " + ShellWord.of(name) + "'");
         }
         ClusterDirectory.Written written = directory.write(wanted, shell);
         state.remember(name, directory.adminContext(written.nodes()));

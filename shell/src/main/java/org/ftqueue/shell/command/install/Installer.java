@@ -17,6 +17,7 @@ import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.SetOption;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.IdentityFile;
 import org.ftqueue.tls.PemContent;
 import org.ftqueue.tls.PemSource;
@@ -60,7 +61,7 @@ final class Installer {
         IdentityFile identity = bundle.identity();
         if (identity.end().isBefore(now)) {
             throw Failure.configuration("the certificate in " + text.source() + " expired on " + identity.end()
-                    + "; 'ftq init " + config.name() + "' writes a new bundle");
+                    + "; 'ftq init " + ShellWord.of(config.name()) + "' writes a new bundle");
         }
         this.authorities =
                 identity.authorities().stream().map(Installations::digest).toList();

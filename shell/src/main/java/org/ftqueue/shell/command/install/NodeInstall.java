@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  sudo ftq node install n1.bundle --backups /mnt/backups",
+            "  sudo ftq node install n1.bundle --backups /srv/backups",
             "  ssh b.example sudo ftq node install - < prod/n2.bundle",
             "  ftq node install n3.bundle --dir node"
         })
@@ -102,16 +102,21 @@ public final class NodeInstall extends ShellCommand {
         }
     }
 
+    private static String clusterCommand(String change, NodeConfig node, String cluster) {
+        return "'ftq cluster %s %s --context %s'"
+                .formatted(change, ShellWord.of(node.binaryAddress()), ShellWord.of(cluster));
+    }
+
     private static String outlook(Installer.Start start, String cluster, NodeConfig node) {
-        String target = ShellWord.of(node.binaryAddress()) + " --context " + cluster;
-        String replace = "'ftq cluster replace " + node.id() + " " + target + "'";
+        String replace = clusterCommand("replace " + node.id(), node, cluster);
         return switch (start) {
             case FOUNDS ->
                 "Cluster " + cluster + " starts when all its nodes run. If it exists already, " + node.id()
                         + " waits for " + replace + ".";
             case JOINS ->
-                node.id() + " has no data, and founds no cluster. It waits for 'ftq cluster add " + target
-                        + "', or for 'ftq cluster replace NODE " + target + "' if it takes the place of NODE.";
+                node.id() + " has no data, and founds no cluster. It waits for " + clusterCommand("add", node, cluster)
+                        + ", or for " + clusterCommand("replace NODE", node, cluster)
+                        + " if it takes the place of NODE.";
             case CONTINUES -> node.id() + " keeps its data, and uses the bundle's certificate without a restart.";
         };
     }

@@ -20,6 +20,7 @@ import org.ftqueue.env.ServerSockets;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.text.ShellWord;
 
 /** A node as the service {@code ftq@}, from the Debian package or the tar file. */
 final class SystemdMachine implements Machine {
@@ -35,7 +36,8 @@ final class SystemdMachine implements Machine {
     /** The units hide these directories from their services. */
     private static final List<String> HIDDEN = List.of("/home", "/root", "/run/user", "/tmp", "/var/tmp");
 
-    private static final Pattern DATA_VARIABLE = Pattern.compile("(?m)^\\s*FTQ_DATA\\s*=\\s*[\"']?(/.*?)[\"']?\\s*$");
+    private static final Pattern DATA_VARIABLE =
+            Pattern.compile("(?m)^[ \\t]*+FTQ_DATA[ \\t]*+=[ \\t]*+[\"']?(/[^\"'\\r\\n]*+)");
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final int POLL_MILLIS = 200;
 
@@ -64,10 +66,10 @@ final class SystemdMachine implements Machine {
             requireUsable(unpacked.get(), "move it to " + USUAL_HOME);
             if (!Files.getOwner(unpacked.get()).getName().equals("root")) {
                 throw Failure.configuration("a service would run programs that another user can change; run: chown -R"
-                        + " root: " + unpacked.get());
+                        + " root: " + ShellWord.of(unpacked.get()));
             }
         }
-        backups.ifPresent(directory -> requireUsable(directory, "choose a directory such as /mnt/backups"));
+        backups.ifPresent(directory -> requireUsable(directory, "choose a directory such as /srv/backups"));
         return new SystemdMachine(environment, unpacked);
     }
 
@@ -98,7 +100,7 @@ final class SystemdMachine implements Machine {
                 .matcher(Files.exists(variables) ? OwnFiles.read(variables) : "")
                 .results()
                 .reduce((earlier, later) -> later)
-                .map(line -> Path.of(line.group(1)))
+                .map(line -> Path.of(line.group(1).strip()))
                 .orElse(DATA);
     }
 
@@ -119,7 +121,7 @@ final class SystemdMachine implements Machine {
     private void installUnits(Path home) throws IOException, InterruptedException {
         if (!mayUse("-x", home.resolve("bin/ftq"))) {
             throw Failure.configuration(
-                    "the user " + USER + " cannot run " + home + "/bin/ftq; run: chmod -R a+rX " + home);
+                    "the user " + USER + " cannot run " + home + "/bin/ftq; run: chmod -R a+rX " + ShellWord.of(home));
         }
         // A link there lets the operator upgrade by changing the link.
         Path named = Files.exists(USUAL_HOME) && Files.isSameFile(USUAL_HOME, home) ? USUAL_HOME : home;

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
             "Returns when a leader serves and the nodes have caught up. The cluster becomes the current one:",
             "later commands use it by default, except in other shells that are already open.",
             "Without --dir, it reuses the cluster in your state directory.",
-            "--transport, --allow-user and --set are saved in DIR/cluster.yaml; to change them, stop the nodes first.",
+            "--transport, --allow-user and --set are saved in DIR/cluster.yaml; stop the nodes to change them.",
             "Local nodes take no settings from environment variables.",
             "Prints the addresses of the web console and of the SQS endpoint on standard error."
         },

@@ -198,7 +198,8 @@ final class UnsentCommand extends ShellCommand {
         if (!calls.isEmpty()) {
             parts.add(calls.size() + (calls.size() == 1 ? " call" : " calls"));
         }
-        shell.confirmWithoutCluster((send ? "send" : "give up") + " the pushes of " + String.join(" and ", parts) + risks);
+        shell.confirmWithoutCluster(
+                (send ? "send" : "give up") + " the pushes of " + String.join(" and ", parts) + risks);
     }
 
     private void repair(Invocation shell, StoredPushes unsent, List<Call> calls) throws SQLException {
