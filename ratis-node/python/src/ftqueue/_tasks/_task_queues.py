@@ -21,7 +21,7 @@ from .._worker._work_item import WorkItem, item_of
 from .._worker._work_options import Flag
 from ..client import Client, connect
 from ..commands import Command, Duration
-from ..errors import OutcomeUnknownError, Reason, RejectedError, UnavailableError
+from ..errors import MissingRight, OutcomeUnknownError, Reason, RejectedError, UnavailableError
 from ..items import Pushed
 from ..records import ItemState, QueuedItem
 
@@ -170,7 +170,13 @@ class TaskQueues:
             before = self.client.details(queue)
             kept, wanted = before.settings.keep_done, timedelta(milliseconds=commands._millis("keep_done", self._keep_done))
             if kept != wanted:
-                self.client.configure(queue, keep_done=self._keep_done)
+                try:
+                    self.client.configure(queue, keep_done=self._keep_done)
+                except RejectedError as error:
+                    if not (isinstance(error.detail, MissingRight) and error.detail.right == "manage"):
+                        raise
+                    log.warning("queue %r keeps done jobs for longer than keep_done=%s, and stays so: %s", queue, wanted, error)
+                    return
                 drops = "; older done items and their results are dropped" if wanted < kept and before.outcomes.done else ""
                 level = logging.WARNING if kept else logging.INFO
                 log.log(level, "the worker has changed queue %r: keep_done from %s to %s%s", queue, kept, wanted, drops)

@@ -54,7 +54,7 @@ public final class RejectionHints {
     private static final Pattern MOVED_ITEM = Pattern.compile("^item \\S+" + MOVED + "$");
     private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,4}) of (\\d{1,5}): ");
     private static final Pattern NEEDS_RIGHT = Pattern.compile(
-            "(?s)^'(.{1,255}?)'(?: with key \\S{1,64})? needs the right '(\\w{1,32})' on queue (?:'(.{1,255})'|id (\\d{1,9}))$");
+            "(?s)^'(.{1,255}?)'(?: with key \\S{1,64})? needs the right '(\\w{1,32})' on queue (?:'(.{1,255})'|id (\\d{1,9}))(?:, since [a-z ]{1,80})?$");
     private static final Pattern NO_QUEUE =
             Pattern.compile("(?s)there is no queue with (?:label '(.{1,255})'|id (-?\\d{1,9}+)(?!\\d))");
     private static final Pattern HIDDEN_QUEUE =

@@ -20,6 +20,7 @@ import org.ftqueue.env.Randomness;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.text.ShellWord;
+import org.ftqueue.tls.Admission;
 
 /**
  * What a node asks the others before it takes part. An empty directory is a new node, or one whose disk was lost or is not
@@ -133,11 +134,32 @@ final class StartupMembershipCheck {
     private boolean mayBegin(PeerDiscovery.Answers answers) {
         refuseOlder(answers, id -> true);
         answers.known().forEach(this::requireStrangerThere);
+        answers.silent().values().forEach(this::refuseRevoked);
         int founded = founded(answers).size();
+        if (founded == 0 && config.isSecured()) {
+            answers.known().forEach(StartupMembershipCheck::requireAccessControl);
+        }
         return founded == 0
                 ? answers.known().size() + 1 == config.nodes().size()
                         && newcomers(answers).isEmpty()
                 : founded >= majority();
+    }
+
+    /** Only a cluster that exists can have revoked this node's certificate. */
+    private void refuseRevoked(String silence) {
+        Optional<String> revocation = Admission.revocationIn(silence);
+        if (revocation.isPresent()) {
+            throw new NodeStartException.ClusterExists(
+                    "cluster " + config.name() + " exists already, and " + revocation.get());
+        }
+    }
+
+    /** A cluster begins at the level that all founders have, and a lower one would make each client an admin. */
+    private static void requireAccessControl(NodeId other, NodeInfo who) {
+        if (Level.NINTH.isAbove(who.levels().node())) {
+            throw new NodeStartException(other + " runs an older version, with which a new cluster would have no access"
+                    + " control; install this version on every node, and start them again");
+        }
     }
 
     private int majority() {

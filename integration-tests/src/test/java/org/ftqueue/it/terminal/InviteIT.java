@@ -180,11 +180,16 @@ class InviteIT {
         assertThat(invite("shop --role worker --queues shop.*", file("shop")).code())
                 .as("the grant on its relay's queue belongs to the role")
                 .isZero();
+
+        Path definitions = Files.writeString(home.resolve("relays.yaml"), "scope: ['ftq.outbox.*']\ngrants: {}\n");
+        admin.done("definitions", "apply", definitions.toString(), "--prune", "--yes");
+        assertThat(admin.done("access", "show")).contains(relay.toString());
     }
 
     @Test
     void aPythonWorkerDeclaresItsTasksAndPushesInOnce() throws Exception {
         Path script = Files.writeString(home.resolve("tasks.py"), TASKS);
+        admin.done("-e", "queue create py.receipts; queue set py.receipts --keep-done 24h");
 
         runToItsEnd(
                 Python.withSources().command(script.toString()).directory(home.toFile()),
@@ -192,6 +197,7 @@ class InviteIT {
 
         assertThat(admin.done("batch", "show", "py.batch")).contains("finished");
         assertThat(admin.done("schedule", "list")).contains("py.summary");
+        assertThat(admin.done("queue", "show", "py.receipts", "-o", "json")).contains("86400000");
     }
 
     @Test
@@ -219,7 +225,9 @@ class InviteIT {
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             boolean ended = python.waitFor(Waits.SECONDS, TimeUnit.SECONDS);
-            assertThat(Files.readString(log)).doesNotContain("needs ", "Traceback");
+            assertThat(Files.readString(log)).doesNotContain("Traceback");
+            assertThat(Files.readAllLines(log))
+                    .noneMatch(line -> line.contains("needs ") && !line.contains("stays so"));
             assertThat(ended).isTrue();
             assertThat(python.exitValue()).isZero();
         } finally {

@@ -19,6 +19,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.Right;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.wire.queue.GroupOps;
 import org.ftqueue.wire.queue.QueueOps;
@@ -185,13 +187,31 @@ public final class FtqQueue {
         if (replaced.equals(SettingValues.NONE)) {
             return;
         }
-        Blocking.get(client.configure(change));
+        if (!configured(client, change)) {
+            return;
+        }
         SettingEffects effects = new SettingEffects(before, change);
         Consumer<String> log =
                 replaced.differingFrom(SettingValues.DEFAULT).equals(SettingValues.NONE) ? LOG::info : LOG::warn;
         effects.differences()
                 .forEach(difference -> log.accept("the application has changed queue '" + label + "': " + difference));
         effects.warnings().forEach(LOG::warn);
+    }
+
+    /** Returns false if the application may not shorten the time for which an operator has done jobs kept, which harms no job. */
+    private boolean configured(FtqClient client, QueueCommand.Configure change) {
+        try {
+            Blocking.get(client.configure(change));
+            return true;
+        } catch (RejectedException e) {
+            if (change.keepDoneMillis().isEmpty()
+                    || !(e.detail().orElse(null) instanceof RejectionDetail.MissingRight missing
+                            && missing.right().equals(Right.MANAGE.word()))) {
+                throw e;
+            }
+            LOG.warn("queue '" + label + "' keeps done jobs for longer than keepDone, and stays so: " + e.getMessage());
+            return false;
+        }
     }
 
     private static void logUnread(QueueCommand.Configure change) {

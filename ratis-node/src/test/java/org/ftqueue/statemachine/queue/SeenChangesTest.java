@@ -107,6 +107,10 @@ class SeenChangesTest extends LongJobScenario {
         ItemId later = push("later", PushOptions.NONE.inGroup(ACME));
 
         assertRejected(new IfUnchanged(new Seen.Queue(id + 9, 1), command), Reason.NO_SUCH_QUEUE, "created again");
+        assertThat(GroupCodec.decodeStep(queue.apply(new IfUnchanged(new Seen.Queue(id, 0), command)))
+                        .count())
+                .as("of a queue that was seen before its first push")
+                .isZero();
         GroupStep step = GroupCodec.decodeStep(queue.apply(new IfUnchanged(new Seen.Queue(id, 1), command)));
 
         assertThat(step.count()).isOne();

@@ -19,6 +19,7 @@ import org.ftqueue.statemachine.queue.command.ItemCommands.Found;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.wire.queue.GroupCodec;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.ItemOps;
 
@@ -102,7 +103,10 @@ public record SeenChanges(QueueTable queues, ItemCommands items, Handlers handle
                     "queue " + ref + " was destroyed and created again since it was shown; look at it again");
         }
         long end = queue.pushed() - Math.max(0, queue.arrivals() - seen.pushed());
-        if (command instanceof PurgeGroup purge && purge.end() == GroupStep.FIRST) {
+        if (end == GroupStep.FIRST && (command instanceof PurgeGroup || command instanceof MoveGroup)) {
+            // The caller saw no item, and this end would stand for all.
+            return new Result.Bytes(GroupCodec.step(new GroupStep(0, end, false)));
+        } else if (command instanceof PurgeGroup purge && purge.end() == GroupStep.FIRST) {
             return handlers.apply(call, new PurgeGroup(ref, purge.group(), end));
         } else if (command instanceof MoveGroup move && move.end() == GroupStep.FIRST) {
             return handlers.apply(call, new MoveGroup(ref, move.group(), move.to(), move.count(), end));

@@ -21,6 +21,7 @@ import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.Definitions.Holder;
 import org.ftqueue.shell.command.definitions.file.DefinitionsWriter;
 import org.ftqueue.shell.command.definitions.file.Written;
+import org.ftqueue.statemachine.access.RelayQueues;
 
 /** Plans the grants of a file. Only an admin changes rights, and no file touches {@code admin}, so an apply cannot lock itself out. */
 record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
@@ -48,9 +49,7 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
             plan.warnings().add("access control is off, so grants have no effect until 'ftq access enable'");
         }
         Set<Holder> holders = new TreeSet<>(file.grants().keySet());
-        if (file.scope().isGiven()) {
-            holders.addAll(current.keySet());
-        }
+        current.keySet().stream().filter(this::isOwned).forEach(holders::add);
         List<AccessGrant> all = grantsAfter();
         for (Holder holder : holders) {
             Rights now = current.getOrDefault(holder, Rights.NONE);
@@ -80,12 +79,17 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         if (plan.prunes() && file.ownsGrants() && cluster.callerIsAdmin()) {
             cluster.grants(file.scope()).forEach((holder, now) -> {
                 Rights extra = now.minus(file.grants().getOrDefault(holder, Rights.NONE));
-                if (!extra.isEmpty() && (file.scope().isGiven() || file.grants().containsKey(holder))) {
+                if (!extra.isEmpty() && isOwned(holder)) {
                     revoked.put(holder, extra);
                 }
             });
         }
         return revoked;
+    }
+
+    /** The cluster grants a relay its queue, whose random label the author of a file does not know. */
+    private boolean isOwned(Holder holder) {
+        return file.grants().containsKey(holder) || (file.scope().isGiven() && !RelayQueues.isLabel(holder.pattern()));
     }
 
     private void change(Holder holder, Rights now, Rights after, List<AccessGrant> allAfter) {

@@ -103,6 +103,7 @@ class InstalledStartTest {
                 5, "queue purge jobs --yes --deadline 2m --certificate ~/prod/certs/stranger.pem --connect " + address);
         operator.ftq("cluster verify" + ADMIN);
         stop("m3");
+        byte[] revoked = Files.readAllBytes(operator.path("prod/n3.bundle"));
 
         operator.ftq("init prod --out ~/prod");
         installAndStart("n3", "new");
@@ -112,6 +113,15 @@ class InstalledStartTest {
         assertThat(lines).anyMatch(line -> line.contains("n3 joins cluster prod as a new node"));
         assertThat(operator.mayFound("n3", "new")).isFalse();
         assertThat(operator.ftq("queue pop jobs --only n3" + ADMIN)).isEqualTo("kept\n");
+
+        stop("new");
+        lines.clear();
+        Files.write(operator.path("prod/n3.bundle"), revoked);
+        installAndStart("n3", "reimaged");
+        while (!lines.take().contains("n3 joins cluster prod as a new node")) {
+            assertThat(operator.path("reimaged/data/n3/node.json")).doesNotExist();
+        }
+        assertThat(operator.mayFound("n3", "reimaged")).isFalse();
     }
 
     @Test
