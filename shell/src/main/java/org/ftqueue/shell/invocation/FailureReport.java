@@ -193,7 +193,8 @@ public final class FailureReport {
         String line = "'" + command.getCommandSpec().qualifiedName() + "' has no option '" + option + "'";
         return line + "; "
                 + Nearest.option(command, DashedWords.withHyphens(option))
-                        .orElse("put arguments that start with - after --");
+                        .orElse("'" + command.getCommandSpec().qualifiedName()
+                                + " --help' lists its options; if this is no option but text, put it after --");
     }
 
     private static String unmatched(UnmatchedArgumentException thrown, CommandLine command, String name) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.ftqueue.records.Job;
@@ -22,6 +23,8 @@ final class CsvJobs {
 
     /** What makes a spreadsheet quote a cell, whatever the separator. */
     private static final Pattern NEEDS_QUOTES = Pattern.compile("^$|[\",;|\t\r\n]");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\[\\\\tnrbf0]|^\\\\N$");
 
     /** Of the first column, if the header leaves it unnamed, as pandas and R do for their index. */
     private static final String INDEX = "column1";
@@ -99,7 +102,14 @@ final class CsvJobs {
                 : Decoration.of(row, names, first, last);
         if (odd.isEmpty()) {
             checkQuotes(row);
-            jobs.accept(job(padded ? row.trimmed() : row));
+            jobs.accept(job(unescaped(padded ? row.trimmed() : row)));
+        } else if (first
+                && odd.get() == Decoration.RULE
+                && names.size() == 1
+                && CsvRow.trim(row.cells().get(0)).contains(" ")) {
+            throw file.ambiguous(
+                    row.line(),
+                    "the rule shows columns that only spaces separate; save the table as CSV, or add --odd-rows keep to make each line a job");
         } else if (file.oddRows().isPresent()) {
             padded |= first && odd.get() == Decoration.RULE;
             skipped++;
@@ -128,6 +138,34 @@ final class CsvJobs {
                                 + ", or be text; add --quotes on for the file of a spreadsheet, or --quotes off to keep each quote");
             }
         }
+    }
+
+    /** Returns a row without the escapes that {@code mysql -B} and {@code COPY} write between tabs, if the option asks for that. */
+    private CsvRow unescaped(CsvRow row) {
+        if (file.escapes().isEmpty() && layout.separator().equals("\t")) {
+            for (int column = 0; column < row.cells().size(); column++) {
+                if (ESCAPE.matcher(row.cells().get(column)).find()
+                        && !row.quoted().contains(column)) {
+                    throw file.ambiguous(
+                            row.line(),
+                            "a backslash in column " + (column + 1)
+                                    + " may begin an escape, or be text; add --escapes on"
+                                    + " for the file of mysql or COPY, or --escapes off to keep each backslash");
+                }
+            }
+        }
+        return file.escapes().equals(Optional.of(JobFile.Switch.ON))
+                ? new CsvRow(
+                        row.line(), row.cells().stream().map(CsvJobs::unescaped).toList(), row.quoted())
+                : row;
+    }
+
+    private static String unescaped(String cell) {
+        return cell.equals("\\N")
+                ? ""
+                : ESCAPE.matcher(cell)
+                        .replaceAll(
+                                found -> Matcher.quoteReplacement(found.group().translateEscapes()));
     }
 
     private void reportOtherRows(Consumer<String> remarks) {

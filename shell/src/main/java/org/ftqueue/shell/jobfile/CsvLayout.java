@@ -19,7 +19,7 @@ import org.ftqueue.shell.environment.Failure;
  */
 record CsvLayout(String separator, long headerLine) {
     /** Of equally good ones the first wins: a comma also occurs in numbers and in prose. */
-    private static final List<String> SEPARATORS = List.of("\t", ";", ",", "|");
+    private static final List<String> SEPARATORS = List.of("\t", ";", ",", "|", "│");
 
     /** For a file of one column, whose cells a spreadsheet does not quote for the separators of other countries. */
     private static final String NO_SEPARATOR = "\u001f";
@@ -73,11 +73,14 @@ record CsvLayout(String separator, long headerLine) {
                     found.header().line());
         }
         String separator = given.orElse(NO_SEPARATOR);
-        return new CsvLayout(
-                separator,
-                header(file, rows(file, head, separator, firstLine))
-                        .map(CsvRow::line)
-                        .orElse((long) firstLine));
+        Optional<CsvRow> single = header(file, rows(file, head, separator, firstLine));
+        // No row has a known name. The first one is then refused for its names, and not for its quotes.
+        for (String other : single.isEmpty() && given.isEmpty() ? SEPARATORS : List.<String>of()) {
+            if (rows(file, head, other, firstLine).stream().limit(1).anyMatch(row -> row.filled() > 1)) {
+                return new CsvLayout(other, firstLine);
+            }
+        }
+        return new CsvLayout(separator, single.map(CsvRow::line).orElse((long) firstLine));
     }
 
     /** Returns whether some programs write such a file without any quoting, as {@code mysql -B} and {@code psql -A} do. */

@@ -65,7 +65,7 @@ record CsvRow(long line, List<String> cells, List<Integer> quoted) {
         Cells cells = new Cells(file, begins);
         try (CsvReader<CsvRow> reader = CsvReader.builder()
                 .fieldSeparator(separator)
-                .quoteCharacter(file.quotes().equals(Optional.of(JobFile.Quotes.OFF)) ? NO_QUOTE : '"')
+                .quoteCharacter(file.quotes().equals(Optional.of(JobFile.Switch.OFF)) ? NO_QUOTE : '"')
                 .skipEmptyLines(false)
                 .allowUnclosedQuote(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)

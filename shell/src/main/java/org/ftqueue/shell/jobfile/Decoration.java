@@ -11,7 +11,7 @@ enum Decoration {
     TOTAL("a row of totals"),
     HEADER("the header again");
 
-    private static final Pattern DASHES = Pattern.compile("[+:| ]*+[-=][-=+:| ]*+");
+    private static final Pattern DASHES = Pattern.compile("[+:| ]*+[-=\\u2500-\\u257F][-=+:| \\u2500-\\u257F]*+");
     private static final Pattern ROWS =
             Pattern.compile("\\([0-9]++ \\p{L}[\\p{L} ()]*\\)|[0-9]++ (rows?|record\\(s\\)) (in set|selected).*+");
     private static final Pattern SUM = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt(summe|ergebnis)?):?");

@@ -19,6 +19,7 @@ import org.ftqueue.shell.environment.Failure;
  * @param encoding   of a file without a byte-order mark; empty for UTF-8
  * @param headerLine of a CSV file, from 1; or {@link #NO_HEADER}
  * @param quotes     empty to refuse a file in which they can be read in both ways
+ * @param escapes    the same for backslashes
  * @param oddRows    empty to refuse a file that has one
  */
 public record JobFile(
@@ -28,10 +29,11 @@ public record JobFile(
         Optional<Charset> encoding,
         Optional<String> separator,
         Optional<Integer> headerLine,
-        Optional<Quotes> quotes,
+        Optional<Switch> quotes,
+        Optional<Switch> escapes,
         Optional<OddRows> oddRows) {
-    /** Whether a quote at the start of a cell encloses the cell, or is text. */
-    public enum Quotes {
+    /** Whether quotes or backslashes have a meaning, or are text. */
+    public enum Switch {
         ON,
         OFF
     }

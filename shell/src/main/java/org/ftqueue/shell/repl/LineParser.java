@@ -173,13 +173,14 @@ public final class LineParser {
                 if (at > endOfLine && at < line.length() && " \t;\\".indexOf(line.charAt(at)) < 0) {
                     throw new LineSyntaxException(open);
                 }
-                suspectIf(isLetterOrDigit(at));
+                // SQL and CSV double a quote to keep it.
+                suspectIf(isLetterOrDigit(at) || (at < line.length() && line.charAt(at) == quote));
                 return;
             }
             if (c == '\\' && quote == '"' && hasMore() && line.charAt(at) == '\n') {
                 at++;
             } else if (c == '\\' && quote == '"') {
-                suspectIf(isLetterOrDigit(at) && "nt".indexOf(line.charAt(at)) < 0);
+                suspectIf(isLetterOrDigit(at) && ("nt".indexOf(line.charAt(at)) < 0 || isDrive(text)));
                 char next = escaped();
                 text.append(next == 'n' ? '\n' : next == 't' ? '\t' : next);
             } else {
@@ -192,6 +193,10 @@ public final class LineParser {
             throw new LineSyntaxException(open + "; " + new Misreading(line, typed, at).remedy(rest));
         }
         throw LineSyntaxException.unfinished(open);
+    }
+
+    private static boolean isDrive(CharSequence text) {
+        return text.length() == 2 && text.charAt(0) >= 'A' && text.charAt(0) <= 'Z' && text.charAt(1) == ':';
     }
 
     /** Returns whether a bracket of JSON stands before this index. */

@@ -94,7 +94,7 @@ record Misreading(CharSequence line, List<Word> words, int end) {
                     int index = word.dropped().orElseThrow();
                     return line.charAt(index) == '"' && LineParser.followsBracket(line, index)
                             ? character(index)
-                                    + " would be removed, as in a shell; put JSON in single quotes, '{\"a\": 1}', or leave its quotes out"
+                                    + " would be removed, as in a shell; put JSON in single quotes, '{\"a\": 1}'"
                             : removed(index, word);
                 });
     }

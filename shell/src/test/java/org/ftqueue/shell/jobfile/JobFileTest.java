@@ -22,7 +22,7 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.records.Job;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.jobfile.JobFile.OddRows;
-import org.ftqueue.shell.jobfile.JobFile.Quotes;
+import org.ftqueue.shell.jobfile.JobFile.Switch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -40,10 +40,12 @@ class JobFileTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     private static final JobFile ROWS = new JobFile(
             "f",
             true,
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -54,6 +56,7 @@ class JobFileTest {
             "f",
             true,
             Optional.of("Tenant"),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -108,6 +111,7 @@ class JobFileTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         assertThat(bodies(read(named, saved))).containsExactly("café");
     }
@@ -131,6 +135,7 @@ class JobFileTest {
                 Optional.of(":"),
                 Optional.of(2),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         assertThat(bodies(read(given, saved))).containsExactly("{\"name\":\"Привет\",\"2026\":\"7\"}");
     }
@@ -145,6 +150,7 @@ class JobFileTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(JobFile.NO_HEADER),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
 
@@ -164,16 +170,16 @@ class JobFileTest {
             assertThatThrownBy(() -> read(file, text))
                     .hasMessageContainingAll("f, line 2: the quotes in column 2", "--quotes on", "--quotes off");
         }
-        assertThat(bodies(read(with(RECORDS, Quotes.OFF, null), text)))
+        assertThat(bodies(read(with(RECORDS, Switch.OFF, null), text)))
                 .containsExactly("\"Stop, she said", "second", "that was all.\"", "fourth");
-        assertThat(read(with(RECORDS, Quotes.ON, null), text)).hasSize(2);
+        assertThat(read(with(RECORDS, Switch.ON, null), text)).hasSize(2);
     }
 
     @Test
     void quotesThatNoSpreadsheetWritesNeedAnOption() throws IOException {
         String titles = "item\tgroup\n\"Heroes\"\ta\n";
         assertThatThrownBy(() -> read(RECORDS, titles)).hasMessageStartingWith("f, line 2: the quotes in column 1");
-        assertThat(bodies(read(with(RECORDS, Quotes.OFF, null), titles + "\"Heroes\" live\tb\n")))
+        assertThat(bodies(read(with(RECORDS, Switch.OFF, null), titles + "\"Heroes\" live\tb\n")))
                 .containsExactly("\"Heroes\"", "\"Heroes\" live");
 
         assertThat(bodies(read(RECORDS, "\"item\"\t\"group\"\n\"Heroes\"\t\"a\"\n")))
@@ -194,6 +200,9 @@ class JobFileTest {
                 arguments("| item | group |\n|:--|--:|\n| 17 | a |\n| 8 | b |\n", "2: the row looks like a rule"),
                 arguments(
                         "+------+\n| item |\n+------+\n|   17 |\n|    8 |\n+------+\n2 rows in set (0.00 sec)\n",
+                        "3: the row looks like a rule"),
+                arguments(
+                        "┌────┬─┐\n│ item │ group │\n├────┼─┤\n│ 17 │ a │\n│ 8 │ b │\n└────┴─┘\n",
                         "3: the row looks like a rule"),
                 arguments("item\n17\nitem\n8\n", "3: the row looks like the header again"),
                 arguments("item,group\n17,a\nitem,group\n8,b\n", "3: the row looks like the header again"),
@@ -225,6 +234,37 @@ class JobFileTest {
     }
 
     @Test
+    void backslashesBetweenTabsNeedAnOption() throws IOException {
+        String text = "item\tgroup\nC:\\\\tmp\\n$1\t\\N\n";
+        assertThatThrownBy(() -> read(RECORDS, text)).hasMessageContainingAll("f, line 2", "--escapes on");
+        assertThat(read(withEscapes(Switch.ON), text)).singleElement().satisfies(job -> {
+            assertThat(Item.text(job.body())).isEqualTo("C:\\tmp\n$1");
+            assertThat(job.options().group()).isEmpty();
+        });
+        assertThat(bodies(read(withEscapes(Switch.OFF), text))).containsExactly("C:\\\\tmp\\n$1");
+        assertThat(bodies(read(RECORDS, text.replace('\t', ',')))).containsExactly("C:\\\\tmp\\n$1");
+    }
+
+    private static JobFile withEscapes(Switch escapes) {
+        return new JobFile(
+                "f",
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(escapes),
+                Optional.empty());
+    }
+
+    @Test
+    void columnsThatOnlySpacesSeparateAreRefused() {
+        assertThatThrownBy(() -> read(with(ROWS, null, OddRows.SKIP), "id name\n-- ----\n 1 Ann\n"))
+                .hasMessageContaining("save the table as CSV");
+    }
+
+    @Test
     void theFilesOfPowerShellAndPandasAreRead() throws IOException {
         assertThat(bodies(read(ROWS, "#TYPE System.Object\r\n\"Id\"\r\n\"17\"\r\n")))
                 .containsExactly("{\"Id\":\"17\"}");
@@ -232,7 +272,7 @@ class JobFileTest {
                 .containsExactly("{\"column1\":\"0\",\"name\":\"ann\"}", "{\"column1\":\"1\",\"name\":\"ben\"}");
     }
 
-    private static JobFile with(JobFile file, Quotes quotes, OddRows oddRows) {
+    private static JobFile with(JobFile file, Switch quotes, OddRows oddRows) {
         return new JobFile(
                 "f",
                 file.rows(),
@@ -241,6 +281,7 @@ class JobFileTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.ofNullable(quotes),
+                Optional.empty(),
                 Optional.ofNullable(oddRows));
     }
 
@@ -299,6 +340,7 @@ class JobFileTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
+                arguments(RECORDS, "#TYPE x\n\"Id\",\"Name\"\n\"1\",\"Ann\"", "2, column 2: unknown name 'Name'"),
                 arguments(RECORDS, "item,tenant\na,b", "1, column 2: unknown name 'tenant'"),
                 arguments(
                         RECORDS,

@@ -31,6 +31,7 @@ class JsonTypesTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     private final List<String> warnings = new ArrayList<>();

@@ -26,6 +26,7 @@ public final class RecordFuzzing implements FuzzTarget {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
+                                Optional.empty(),
                                 Optional.empty())
                         .read(new ByteArrayInputStream(input), job -> {}, remark -> {});
             } catch (Failure refusal) {

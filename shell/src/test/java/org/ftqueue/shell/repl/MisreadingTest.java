@@ -41,6 +41,8 @@ class MisreadingTest {
                 "a 2>&1",
                 "a &",
                 "$(date)",
+                "\"C:\\temp\\new\"",
+                "'O''Brien'",
                 "\"C:\\dir\"",
                 "issue #5"
             })

@@ -49,6 +49,13 @@ final class FileOptions {
     private @Nullable String quotes;
 
     @Option(
+            names = "--escapes",
+            paramLabel = "on|off",
+            description =
+                    "Whether backslashes in CSV cells begin escapes, as in mysql -B (default: off, unless in doubt).")
+    private @Nullable String escapes;
+
+    @Option(
             names = "--odd-rows",
             paramLabel = "skip|keep",
             description = "For CSV rows that look like a rule, a count, a total or the header (default: refuse).")
@@ -70,7 +77,8 @@ final class FileOptions {
                 Optional.ofNullable(encoding).map(Encodings::named),
                 Optional.ofNullable(separator).map(FileOptions::character),
                 noHeader ? Optional.of(JobFile.NO_HEADER) : Optional.ofNullable(headerLine),
-                choice("--quotes", quotes, JobFile.Quotes.values()),
+                choice("--quotes", quotes, JobFile.Switch.values()),
+                choice("--escapes", escapes, JobFile.Switch.values()),
                 choice("--odd-rows", oddRows, JobFile.OddRows.values()));
     }
 
@@ -82,6 +90,7 @@ final class FileOptions {
         Optional.ofNullable(separator).ifPresent(value -> words.add("--separator=" + value));
         Optional.ofNullable(headerLine).ifPresent(value -> words.add("--header-line=" + value));
         Optional.ofNullable(quotes).ifPresent(value -> words.add("--quotes=" + value));
+        Optional.ofNullable(escapes).ifPresent(value -> words.add("--escapes=" + value));
         Optional.ofNullable(oddRows).ifPresent(value -> words.add("--odd-rows=" + value));
         if (noHeader) {
             words.add("--no-header");
