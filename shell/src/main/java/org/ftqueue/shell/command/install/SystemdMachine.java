@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.shell.environment.Environment;
@@ -275,7 +276,7 @@ final class SystemdMachine implements Machine {
                         Stream.of("/bin/sh", "-c", "PATH=$PATH:/usr/sbin:/sbin; exec \"$@\" </dev/null", "sh"),
                         Stream.of(command))
                 .toList();
-        Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
+        Process process = ChildProcesses.builder(line).redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return process.waitFor() == 0
                 ? Optional.empty()
