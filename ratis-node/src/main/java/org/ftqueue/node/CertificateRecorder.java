@@ -155,7 +155,7 @@ final class CertificateRecorder {
     private CompletableFuture<Optional<Introduction>> ask(Member member) {
         return introduction(NodeAddress.parse(member.endpoints().binary())
                         .inCluster(replica.figures().clusterId()))
-                .handleAsync((answer, silent) -> Optional.ofNullable(answer), timer::execute);
+                .handleAsync((answer, silent) -> Optional.ofNullable(answer), timer);
     }
 
     /** Asks who is at this address. Unlike the other futures, it fails as {@link NodeProbe} does, on any thread. */
@@ -224,7 +224,7 @@ final class CertificateRecorder {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         engine.submit(Envelope.certificates(note.encode()), answer::complete);
         return answer.thenApplyAsync(
-                outcome -> Optional.of(outcome).filter(any -> !(outcome instanceof Outcome.Applied)), timer::execute);
+                outcome -> Optional.of(outcome).filter(any -> !(outcome instanceof Outcome.Applied)), timer);
     }
 
     private static CompletableFuture<Optional<Outcome>> both(

@@ -29,7 +29,7 @@ class DamagedBytesTest {
 
     /** The last field of these bodies takes what is left; the frame around them is what knows where they end. */
     private static final Set<Decoders> ENDED_BY_THEIR_FRAME =
-            Set.of(Decoders.CLIENT_FRAME, Decoders.NODE_FRAME, Decoders.REJECTION_DETAILS);
+            Set.of(Decoders.CLIENT_FRAME, Decoders.NODE_FRAME, Decoders.REJECTION_DETAILS, Decoders.FOUNDING);
 
     @ParameterizedTest
     @EnumSource

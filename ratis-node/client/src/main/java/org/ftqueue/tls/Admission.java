@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLSession;
-import org.ftqueue.text.ShellWord;
 
 /**
  * Admits the TLS connections of a node, on all its ports, and ends those whose certificate loses its standing: it was revoked,
@@ -229,10 +228,7 @@ public final class Admission {
         boolean node = CertificateName.of(chain.get(0)).role() == CertificateName.Role.NODE;
         return Optional.of(Trust.subject(chain) + " with serial number " + number + REVOKED
                 + rules.removal(serialNumber).map(BECAUSE::concat).orElse("") + "; it needs a new one"
-                + (node
-                        ? " from 'ftq init' or 'ftq cert node', unless an admin runs 'ftq access reinstate-certificate "
-                                + ShellWord.of(number) + "'"
-                        : ""));
+                + (node ? " from 'ftq init' or 'ftq cert node', unless an admin reinstates it" : ""));
     }
 
     /** Returns the refusal of a revoked certificate, if the line ends with one. */

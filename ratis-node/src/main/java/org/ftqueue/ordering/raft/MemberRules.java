@@ -10,6 +10,7 @@ import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.text.ShellWord;
 
 /** Which changes of members are made, and why others are not. Pure. */
 final class MemberRules {
@@ -37,6 +38,16 @@ final class MemberRules {
                     "the members are " + listed(now.members()) + " now, not " + String.join(", ", change.before()));
         }
         Set<NodeId> ids = change.after().stream().map(Member::id).collect(Collectors.toSet());
+        for (Member joining : steps.joining()) {
+            if (change.after().stream().anyMatch(other -> other.id().equals(joining.id()) && !other.equals(joining))) {
+                return refused(
+                        Reason.MALFORMED,
+                        joining.id()
+                                + " is a member already; to let the new node take its place, run 'ftq cluster replace "
+                                + ShellWord.of(joining.id().value()) + " "
+                                + ShellWord.of(joining.endpoints().binary()) + "'");
+            }
+        }
         if (ids.isEmpty() || ids.size() < change.after().size()) {
             return refused(Reason.MALFORMED, "a cluster has at least one node, and each id once");
         }

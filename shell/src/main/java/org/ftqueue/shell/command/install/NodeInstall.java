@@ -116,7 +116,7 @@ public final class NodeInstall extends ShellCommand {
             case JOINS ->
                 node.id() + " has no data, and founds no cluster. It waits for " + clusterCommand("add", node, cluster)
                         + ", or for " + clusterCommand("replace NODE", node, cluster)
-                        + " if it takes the place of NODE.";
+                        + " if it takes the place of NODE. If another machine has had this bundle, repeat 'ftq init' and install the new one first.";
             case CONTINUES -> node.id() + " keeps its data, and uses the bundle's certificate without a restart.";
         };
     }
