@@ -28,7 +28,7 @@ public record FoundingPermit(Path file) {
     public void delete() throws IOException {
         Files.deleteIfExists(temporary());
         if (Files.deleteIfExists(file)) {
-            DurableFiles.forceDirectory(file.toAbsolutePath().getParent());
+            DurableFiles.forceDirectory(file.toAbsolutePath().resolveSibling(""));
         }
     }
 

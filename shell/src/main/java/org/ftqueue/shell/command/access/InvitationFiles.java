@@ -31,7 +31,7 @@ record InvitationFiles(Path context, boolean forPrometheus) {
     /** Fails unless the context could be a file in an existing directory. */
     void requirePlace() {
         Failure.refuseDirectory(context);
-        Path directory = context.toAbsolutePath().getParent();
+        Path directory = context.toAbsolutePath().resolveSibling("");
         if (Files.exists(context) && !Files.isRegularFile(context)) {
             throw Failure.configuration(context + " is a pipe or a device; write the invitation to a file");
         } else if (!Files.isDirectory(directory)) {

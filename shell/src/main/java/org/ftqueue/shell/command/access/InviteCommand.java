@@ -59,7 +59,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class InviteCommand extends ShellCommand {
     @Parameters(paramLabel = "NAME", description = "Client name, as used in grants.")
-    private String name;
+    private String name = "";
 
     @Option(
             names = "--role",
@@ -68,7 +68,7 @@ public final class InviteCommand extends ShellCommand {
             completionCandidates = Role.Words.class,
             paramLabel = "ROLE",
             description = "worker, producer, admin, backup or monitor.")
-    private Role role;
+    private Role role = Role.WORKER;
 
     @Option(
             names = "--queues",
@@ -77,7 +77,7 @@ public final class InviteCommand extends ShellCommand {
     private List<String> patterns = new ArrayList<>();
 
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "The file to write.")
-    private Path file;
+    private Path file = Path.of("");
 
     @Option(names = "--keep-rights", description = "Invite NAME although it has rights beyond the role.")
     private boolean keepRights;
