@@ -171,7 +171,7 @@ class TlsTest {
                     accepted.getOutputStream());
             secured.handshake();
             secured.output().write(secured.input().read());
-            return server.caller(secured.session()).toString();
+            return server.callerOf(secured.session()).toString();
         } catch (IOException | CertificateException e) {
             return e.getMessage();
         }

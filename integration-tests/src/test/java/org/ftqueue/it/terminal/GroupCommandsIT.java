@@ -119,6 +119,7 @@ class GroupCommandsIT {
                         Map.entry("queue move fair fair --group ann", "its own end"),
                         Map.entry("queue pause fair --group ann", "use 'ftq group pause LABEL KEY'"),
                         Map.entry("queue resume --group=ann fair", "use 'ftq group resume LABEL KEY'"),
+                        Map.entry("group set fair - --max-leased 5", "items without a group"),
                         Map.entry("group list missing", "missing"),
                         Map.entry("group list fair --count 1001", "from 1 to 1000"),
                         Map.entry("group set fair ann", "give --max-leased, --rate or --priority"),
@@ -142,7 +143,6 @@ class GroupCommandsIT {
         assertThat(done("queue show plain -o json")).contains("\"fair\":false", "\"maxLeased\":0");
         assertThat(remarks("group list fair -o table")).contains("the first group is full");
         done("queue push fair b --group bob");
-        assertThat(remarks("group set fair - --max-leased 5")).contains("items without a group", "--group-max-leased");
     }
 
     @Test

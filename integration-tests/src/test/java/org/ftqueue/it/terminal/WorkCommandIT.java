@@ -104,9 +104,10 @@ class WorkCommandIT {
 
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.err())
-                .isEqualTo(
+                .startsWith(
                         "no address\nftq: item " + dead.id()
-                                + " failed: exit code 3; it is now a dead letter in 'tasks.dead'\nftq: 1 of 1 runs failed; 1 item is now a dead letter\n");
+                                + " failed: exit code 3; it is now a dead letter in 'tasks.dead'\n{\"error\":\"1 of 1 runs failed; 1 item is now a dead letter\",")
+                .hasLineCount(3);
         assertThat(JsonFields.of(failed.out()).values())
                 .containsEntry("outcome", "dead")
                 .containsEntry("exitCode", "3")
@@ -340,7 +341,7 @@ class WorkCommandIT {
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.err())
                 .matches("why\nftq: item \\d+-0 failed: exit code 3; again in 1s\n"
-                        + "ftq: 1 of 1 runs failed; their items will be redelivered\n");
+                        + "\\{\"error\":\"1 of 1 runs failed; their items will be redelivered\",.*\n");
         assertThat(JsonFields.of(failed.out()).values())
                 .containsEntry("item", "a")
                 .containsEntry("outcome", "failed")

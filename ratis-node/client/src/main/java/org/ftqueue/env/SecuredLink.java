@@ -50,7 +50,7 @@ final class SecuredLink extends ChannelInboundHandlerAdapter {
         } else if (completion.isSuccess()) {
             try {
                 SSLSession session = security.engine().getSession();
-                bridge.identify(tls.caller(session), Tls.chain(session).get(0));
+                bridge.identify(tls.callerOf(session), Tls.chain(session).get(0));
                 context.fireChannelActive();
                 context.pipeline().remove(this);
                 context.pipeline().remove(Listener.class);

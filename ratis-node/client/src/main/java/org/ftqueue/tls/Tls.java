@@ -370,7 +370,7 @@ public final class Tls {
      *
      * @throws CertificateException if its certificate is not to be believed; the message tells people why
      */
-    public Caller caller(SSLSession session) throws CertificateException {
+    public Caller callerOf(SSLSession session) throws CertificateException {
         return caller(chain(session));
     }
 
