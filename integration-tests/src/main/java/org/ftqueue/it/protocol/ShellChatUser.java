@@ -132,7 +132,7 @@ final class ShellChatUser implements ChatUser {
             return new ChatResult.Applied<>(answer);
         } else if (said.contains("it may have happened or not")) {
             return new ChatResult.Unknown<>(said);
-        } else if (said.startsWith("ftq: nobody is logged in here")) {
+        } else if (said.contains("nobody is logged in here")) {
             return new ChatResult.Rejected<>(Reason.NOT_LOGGED_IN, said);
         }
         return ShellTalk.reason(said)
