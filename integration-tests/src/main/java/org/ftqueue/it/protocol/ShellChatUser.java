@@ -114,7 +114,7 @@ final class ShellChatUser implements ChatUser {
         while (true) {
             ShellTalk.Line line = shell.await("the answer to " + command);
             if (line.stream() == ShellTalk.Stream.ERR) {
-                errors.add(line.text().replaceFirst("^ftq: standard input, line \\d+: ", "ftq: "));
+                errors.add(line.text());
                 continue;
             }
             Map<?, ?> object = Json.object(line.text());
@@ -128,7 +128,7 @@ final class ShellChatUser implements ChatUser {
     /** What is wrong stands on standard error, with the reason if the cluster gave one. */
     private static ChatResult<Map<?, ?>> result(Map<?, ?> answer, List<String> errors) {
         String said = errors.stream().collect(Collectors.joining("\n"));
-        if (said.isEmpty() || said.startsWith("ftq: no message waits for ")) {
+        if (said.isEmpty() || said.contains("no message waits for ")) {
             return new ChatResult.Applied<>(answer);
         } else if (said.contains("it may have happened or not")) {
             return new ChatResult.Unknown<>(said);

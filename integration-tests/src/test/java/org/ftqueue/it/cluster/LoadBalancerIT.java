@@ -168,6 +168,7 @@ class LoadBalancerIT {
             cluster add n4.inside:PORT
             cluster remove n1 --yes
             cluster health
+            invite cat --role backup --out DIRECTORY/cat.context
             access disable
             """;
 
@@ -186,6 +187,7 @@ class LoadBalancerIT {
     private static final Map<String, String> NOT_PROXIED = Map.ofEntries(
             Map.entry("local", "manages the processes of a directory on this machine"),
             Map.entry("demo", "starts its own cluster"),
+            Map.entry("init", "writes files"),
             Map.entry("node", "runs or changes a node on its own machine"),
             Map.entry("log", "reads the files of a stopped node"),
             Map.entry("recover", "rewrites the files of stopped nodes"),
