@@ -121,6 +121,7 @@ final class MembershipMonitor {
                 .filter(level -> level.isAbove(identity.get().level()))
                 .ifPresent(level ->
                         remember(who -> who.atLevel(level), "cluster " + view.cluster() + " is at level " + level));
+        identity.get().awaited().stream().filter(engine::hasSeenFounder).forEach(this::rememberMet);
         lookAtAccessControl();
         // A node that is being added or removed keeps its leader's name even when that is gone.
         boolean mayMissNews = engine.leadership().leader().isEmpty()
@@ -218,8 +219,12 @@ final class MembershipMonitor {
         if (believed && isNewsOfRemoval(who.membership())) {
             endIfRemovalIsCommitted(expected, who);
         } else if (bothFounded && met.add(expected.id())) {
-            remember(us -> us.met(expected.id()), "node " + view.self() + " has met " + expected.id());
+            rememberMet(expected.id());
         }
+    }
+
+    private void rememberMet(NodeId other) {
+        remember(us -> us.met(other), "node " + view.self() + " has met " + other);
     }
 
     /**

@@ -267,7 +267,7 @@ final class NodeView implements NodeDirectory {
         Set<NodeId> awaited = members.stream()
                 .filter(member -> member.incarnation() == 1)
                 .map(Member::id)
-                .filter(us.awaited()::contains)
+                .filter(id -> us.awaited().contains(id) && !engine.hasSeenFounder(id))
                 .collect(Collectors.toSet());
         return new Membership(known.group(), known.index(), known.changing(), members, awaited);
     }

@@ -66,6 +66,14 @@ class StartupMembershipCheckTest {
                 .join();
     }
 
+    /** Waits until the node's directory says that it has met all founders. */
+    private static void awaitAllMet(ThreeNodes cluster, NodeId node) {
+        patiently()
+                .until(() -> NodeIdentity.read(cluster.config().dataOf(node))
+                        .awaited()
+                        .isEmpty());
+    }
+
     private static String refusal(ThreeNodes cluster, NodeId node, StartMode startMode) {
         NodeStartException refused =
                 catchThrowableOfType(NodeStartException.class, () -> cluster.start(node, startMode));
@@ -100,7 +108,7 @@ class StartupMembershipCheckTest {
             client.push(QueueRef.of(client.create(Label.of("jobs")).get()), List.of(Item.of("kept")))
                     .get();
             patiently().until(() -> cluster.status(N3).items() == 1);
-            patiently().until(() -> membership(cluster, N3).awaited().isEmpty());
+            awaitAllMet(cluster, N3);
             cluster.stopAll();
             FileTree.delete(cluster.config().dataOf(N1));
             FileTree.delete(cluster.config().dataOf(N2));
@@ -158,8 +166,8 @@ class StartupMembershipCheckTest {
             cluster.startAll(List.of(N1, N2));
             patiently().until(() -> membership(cluster, N1).awaited().equals(Set.of(N3)));
             cluster.start(N3);
-            patiently().until(() -> membership(cluster, N1).awaited().isEmpty());
-            patiently().until(() -> membership(cluster, N2).awaited().isEmpty());
+            awaitAllMet(cluster, N1);
+            awaitAllMet(cluster, N2);
 
             cluster.stop(N3);
             FileTree.delete(cluster.config().dataOf(N3));
@@ -186,6 +194,27 @@ class StartupMembershipCheckTest {
             cluster.stop(N3);
             cluster.start(N3, StartMode.REFUSE);
             patiently().until(() -> cluster.status(N3).state().equals("running"));
+        }
+    }
+
+    @Test
+    void aFounderIsKnownAsSoonAsItHasAcknowledgedAnEntry() throws Exception {
+        try (ThreeNodes cluster = new ThreeNodes(data, 1000)) {
+            claimDirectory(cluster, N1);
+            claimDirectory(cluster, N2);
+            cluster.startAll(List.of(N1, N2));
+            FtqClient client = cluster.client();
+            client.create(Label.of("before")).get();
+            NodeId leader = cluster.status(N1).leader().orElseThrow();
+            cluster.start(N3);
+            cluster.stop(leader.equals(N1) ? N2 : N1);
+
+            client.create(Label.of("only-with-n3")).get();
+
+            assertThat(membership(cluster, leader).awaited()).isEmpty();
+            cluster.stop(N3);
+            FileTree.delete(cluster.config().dataOf(N3));
+            assertThat(refusal(cluster, N3, StartMode.BOOTSTRAP)).contains("belongs to cluster test already");
         }
     }
 

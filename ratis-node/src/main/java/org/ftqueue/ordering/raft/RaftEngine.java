@@ -58,6 +58,7 @@ import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.PurgedSegments;
 import org.ftqueue.ordering.raft.rpc.AppliedTerms;
 import org.ftqueue.ordering.raft.rpc.ForkGuard;
+import org.ftqueue.ordering.raft.rpc.Participants;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.ordering.raft.rpc.RatisInternals;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
@@ -114,6 +115,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final Successors successors;
     private final StartupReplay replay = new StartupReplay();
     private final LeaderServices services;
+    private final Participants participants;
     private final RoundTrips roundTrips = new RoundTrips();
 
     /** Timer thread only, as the next. */
@@ -204,7 +206,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.group = RatisSettings.group(raftMember);
         RaftPeerId ownId = RaftPeers.id(raftMember.node(), raftMember.incarnation());
         this.submission = new EntrySubmission(ownClient, ownId, group.getGroupId(), new Failures());
-        Parameters parameters = new RecipientCheck(ownId, clusterId, signature, events).parameters();
+        RecipientCheck recipient = new RecipientCheck(ownId, clusterId, signature, events);
+        this.participants = recipient.participants();
+        Parameters parameters = recipient.parameters();
         security.addTo(parameters);
         roundTrips.addTo(parameters);
         this.progress = new ProgressWatch(raftMember.node(), clock, events);
@@ -593,6 +597,11 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     /** Whether this node has belonged to the group since it was started. Any thread. */
     public boolean belonged() {
         return belonged;
+    }
+
+    /** Returns whether this node has seen that founder take part in Raft since it was started. Any thread. */
+    public boolean hasSeenFounder(NodeId founder) {
+        return participants.contains(RaftPeers.id(founder, 1));
     }
 
     /** What Raft counts besides. Any thread. */

@@ -63,7 +63,7 @@ public final class GrpcRpc implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            border = new RatisBorder(server, added, pace, self.events());
+            border = new RatisBorder(server, added, pace, self);
             GrpcServicesImpl services = GrpcServicesImpl.newBuilder()
                     .setServer(border.incoming())
                     .setCustomizer((port, types) -> customize(port))

@@ -1,9 +1,7 @@
 package org.ftqueue.ordering.raft.rpc;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -12,7 +10,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.ftqueue.observe.EventLog;
 
@@ -24,12 +21,11 @@ final class RatisBorder {
     private final ElectionGuard elections;
     private final Optional<RaftRuleCheck> check;
     private final Optional<ForkGuard> forks;
-
-    /** The followers of the last term that this node led, by their ids. */
-    private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
+    private final Participants participants;
 
     /** Create one for each server. */
-    RatisBorder(RaftServer server, PeerServices services, ElectionPace pace, EventLog events) {
+    RatisBorder(RaftServer server, PeerServices services, ElectionPace pace, RecipientCheck self) {
+        EventLog events = self.events();
         RaftServer ruled = RatisGuard.around(server, services);
         this.pace = pace;
         this.rounds = new VoteRounds(ruled, pace, events);
@@ -37,6 +33,7 @@ final class RatisBorder {
         this.check = RaftRuleCheck.ifWanted(guarded, events);
         this.incoming = check.map(rules -> rules.before(guarded)).orElse(guarded);
         this.forks = services.forks();
+        this.participants = self.participants();
         this.elections = new ElectionGuard(events);
     }
 
@@ -65,6 +62,7 @@ final class RatisBorder {
             RaftMetadata.syncVote(incoming, request);
             return send.get();
         });
+        participants.add(request.getServerRequest().getReplyId());
         check.ifPresent(rules -> rules.voteAnswered(request, reply));
         elections.answered(request, reply);
         return reply;
@@ -75,14 +73,13 @@ final class RatisBorder {
         elections.beforeAppender(leader);
         pace.elected();
         check.ifPresent(rules -> rules.leads(leader));
-        followers.put(follower.getId().toByteString(), follower);
+        participants.watch(follower);
     }
 
     /** Returns the entries or the heartbeat as they must be sent: with the leader's terms, until the follower has acknowledged an entry. */
     AppendEntriesRequestProto beforeSending(AppendEntriesRequestProto request) {
         check.ifPresent(rules -> rules.sends(request));
-        FollowerInfo follower = followers.get(request.getServerRequest().getReplyId());
-        boolean matches = follower != null && follower.getMatchIndex() >= 0;
+        boolean matches = participants.hasAcknowledged(request.getServerRequest().getReplyId());
         return matches || forks.isEmpty() ? request : forks.get().withTerms(request);
     }
 }

@@ -25,6 +25,7 @@ public final class RecipientCheck {
     private final Supplier<Optional<UUID>> clusterId;
     private final Supplier<Optional<UUID>> signature;
     private final EventLog events;
+    private final Participants participants = new Participants();
     private final AtomicBoolean strangerNamed = new AtomicBoolean();
 
     /**
@@ -50,6 +51,11 @@ public final class RecipientCheck {
 
     static RecipientCheck of(Parameters parameters) {
         return parameters.getNonNull(KEY, RecipientCheck.class);
+    }
+
+    /** Returns the nodes that have taken part. Each caller that passes this check is among them. */
+    public Participants participants() {
+        return participants;
     }
 
     EventLog events() {
@@ -93,5 +99,6 @@ public final class RecipientCheck {
             }
             throw new IOException(why);
         }
+        participants.add(header.getRequestorId());
     }
 }

@@ -71,7 +71,7 @@ public final class TcpRpcType implements RpcType, ServerFactory {
 
     @Override
     public RaftServerRpc newRaftServerRpc(RaftServer server) {
-        border = new RatisBorder(server, services, pace, self.events());
+        border = new RatisBorder(server, services, pace, self);
         return new TcpRaftRpc(border, this, self, security, services, new PeerAddresses());
     }
 
