@@ -71,6 +71,11 @@ public final class ClusterConfigFile {
         return new ConfigRecords(Settings.parse(ConfigKeys.FILE, file, yaml, overrides)).make(directory);
     }
 
+    /** Returns whether an environment variable overrides a key of such a file, or is a misspelling of one. */
+    public static boolean isVariable(String name) {
+        return Overrides.isVariable(ConfigKeys.FILE, name);
+    }
+
     /** The file's text; reading it gives the same configuration again. */
     public static String write(ClusterConfig config) {
         return write(config, true);

@@ -13,9 +13,6 @@ import java.util.stream.Collectors;
 final class ConfigWarnings {
     private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
 
-    /** What an Ethernet frame has left for UDP under IPv6. */
-    private static final int FRAME_BYTES = 1_452;
-
     private final List<Setting> settings;
     private final List<String> warnings = new ArrayList<>();
 
@@ -41,24 +38,6 @@ final class ConfigWarnings {
         }
         found.timeouts(config.raft());
         found.disk(config.data());
-        return List.copyOf(found.warnings);
-    }
-
-    static List<String> of(EffectiveGroup effective) {
-        GroupConfig config = effective.config();
-        List<Server> members = config.members().stream()
-                .map(member -> new Server("member " + member.id(), member.host(), member.bind()))
-                .toList();
-        ConfigWarnings found = new ConfigWarnings(effective.settings());
-        found.unreachable(members, "members");
-        found.exposed(members, "'sequencer start' needs --insecure");
-        if (config.datagramBytes() > FRAME_BYTES
-                && !members.stream().map(Server::host).allMatch(Loopback::is)) {
-            found.about(
-                    GroupKeys.DATAGRAM_BYTES,
-                    "is " + config.datagramBytes() + "; networks fragment datagrams above " + FRAME_BYTES
-                            + " bytes, and one lost fragment loses the whole datagram");
-        }
         return List.copyOf(found.warnings);
     }
 

@@ -43,6 +43,11 @@ public final class GroupConfigFile {
         return new GroupRecords(Settings.parse(GroupKeys.FILE, file, yaml, overrides)).make();
     }
 
+    /** Returns whether an environment variable overrides a key of such a file, or is a misspelling of one. */
+    public static boolean isVariable(String name) {
+        return Overrides.isVariable(GroupKeys.FILE, name);
+    }
+
     /** The file's text; reading it gives the same configuration again. */
     public static String write(GroupConfig config) {
         StringBuilder out = new StringBuilder();

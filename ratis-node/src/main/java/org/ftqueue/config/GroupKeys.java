@@ -30,8 +30,8 @@ final class GroupKeys {
             false,
             "One message under each number, as in the textbook, instead of as many as are waiting.");
 
-    static final ConfigKey<Integer> ID = required(
-            Section.MEMBERS, "id", ValueType.memberId(), "Which member this entry is: 0, 1, 2, … without a gap.");
+    static final ConfigKey<Integer> ID =
+            required(Section.MEMBERS, "id", memberId(), "Which member this entry is: 0, 1, 2, … without a gap.");
     static final ConfigKey<String> HOST = otherwise(
             Section.MEMBERS,
             "host",
@@ -95,4 +95,9 @@ final class GroupKeys {
     static final NumberedEntries MEMBERS = new NumberedEntries(FILE.entry(), 0, ID, HOST, BIND, PORT);
 
     private GroupKeys() {}
+
+    private static ValueType<Integer> memberId() {
+        ValueType<Integer> number = ValueType.whole(0, GroupConfig.MAX_MEMBERS - 1, "");
+        return new ValueType<>("a member id: 0, 1, 2 and so on", "", number.parse());
+    }
 }

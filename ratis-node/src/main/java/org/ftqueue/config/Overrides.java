@@ -83,11 +83,6 @@ public record Overrides(List<String> flags, Map<String, String> variables) {
                 .anyMatch(section -> section.isFree() && path.startsWith(section.title() + "."));
     }
 
-    /** Whether a variable is, or means to be, one of these, for the file of a cluster or of a group. */
-    public static boolean isVariable(String name) {
-        return isVariable(ConfigKeys.FILE, name) || isVariable(GroupKeys.FILE, name);
-    }
-
     static boolean isVariable(ConfigSchema schema, String name) {
         return isOfSection(schema, name)
                 || schema.of(Section.TOP).stream().anyMatch(key -> name.equals(variable(key.path())));

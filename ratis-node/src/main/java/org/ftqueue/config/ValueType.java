@@ -82,11 +82,6 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
         return whole(1, 65_535, "port");
     }
 
-    static ValueType<Integer> memberId() {
-        ValueType<Integer> number = whole(0, GroupConfig.MAX_MEMBERS - 1, "");
-        return new ValueType<>("a member id: 0, 1, 2 and so on", "", number.parse);
-    }
-
     static ValueType<TlsConfig.Mode> tlsMode() {
         return either(TlsConfig.Mode.REQUIRED, TlsConfig.Mode.OPTIONAL);
     }

@@ -162,9 +162,9 @@ class GroupConfigFileTest {
                 .singleElement()
                 .asString()
                 .startsWith("--set members.2.port: unknown key");
-        assertThat(Overrides.isVariable("FTQ_MEMBERS_0_HOST")).isTrue();
-        assertThat(Overrides.isVariable("FTQ_STRICT")).isTrue();
-        assertThat(Overrides.isVariable("FTQ_CONNECT")).isFalse();
+        assertThat(GroupConfigFile.isVariable("FTQ_MEMBERS_0_HOST")).isTrue();
+        assertThat(GroupConfigFile.isVariable("FTQ_STRICT")).isTrue();
+        assertThat(GroupConfigFile.isVariable("FTQ_CONNECT")).isFalse();
     }
 
     @Test

@@ -78,7 +78,9 @@ class ConfigurationPageTest {
                 .toList();
         Stream<String> named =
                 VARIABLE.matcher(Files.readString(PAGE)).results().map(variable -> variable.group(1));
-        assertThat(named.filter(Overrides::isVariable)).hasSize(3).isSubsetOf(keys);
+        assertThat(named.filter(name -> ClusterConfigFile.isVariable(name) || GroupConfigFile.isVariable(name)))
+                .hasSize(3)
+                .isSubsetOf(keys);
     }
 
     private static String table(ConfigSchema schema) {

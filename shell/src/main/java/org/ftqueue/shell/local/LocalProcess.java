@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.config.CausalConfigFile;
-import org.ftqueue.config.Overrides;
+import org.ftqueue.config.ClusterConfigFile;
+import org.ftqueue.config.GroupConfigFile;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
@@ -102,7 +103,9 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
         // What is meant for another cluster must not reach this one: its file alone says where its data and ports are.
         builder.environment()
                 .keySet()
-                .removeIf(name -> Overrides.isVariable(name) || CausalConfigFile.isVariable(name));
+                .removeIf(name -> ClusterConfigFile.isVariable(name)
+                        || GroupConfigFile.isVariable(name)
+                        || CausalConfigFile.isVariable(name));
         if (TemporaryDirectory.holds(pidFile)) {
             Lifeline.attach(builder);
         }

@@ -393,7 +393,7 @@ final class Appender extends LogAppenderBase {
     private InstallSnapshotResult send(InstallSnapshotRequestProto part) throws IOException {
         getFollower().updateLastRpcSendTime(false);
         InstallSnapshotReplyProto reply;
-        heartbeats.requestSent(TcpRaftRpc.INSTALL_MILLIS);
+        heartbeats.requestSent(SnapshotParts.INSTALL_MILLIS);
         try {
             reply = getServerRpc().installSnapshot(part);
         } finally {

@@ -17,8 +17,8 @@ import org.apache.ratis.thirdparty.io.grpc.protobuf.lite.ProtoLiteUtils;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 
-/** Carries {@link PeerMessages} as one more method of Ratis' gRPC server. */
-final class GrpcLine implements PeerMessages.Line {
+/** Carries {@code PeerMessages} as one more method of Ratis' gRPC server. */
+final class GrpcLine implements PeerLine {
     private static final String SERVICE = "ftqueue.Peers";
 
     static final MethodDescriptor<RaftRpcRequestProto, BytesValue> METHOD = MethodDescriptor.newBuilder(

@@ -33,23 +33,14 @@ public final class PeerMessages implements Closeable {
     private final RecipientCheck signer;
     private final PeerSecurity security;
     private final boolean throughGrpc;
-    private final Set<Line> open = ConcurrentHashMap.newKeySet();
+    private final Set<PeerLine> open = ConcurrentHashMap.newKeySet();
 
     /** The most recently used is last. Guarded by itself. */
     private final List<Idle> idle = new ArrayList<>();
 
     private volatile boolean closed;
 
-    /** A connection to one node, for one call at a time. */
-    interface Line {
-        /** Waits for the answer. A timeout is an {@link InterruptedIOException}. */
-        BytesValue call(RaftRpcRequestProto request, int timeoutMillis) throws IOException;
-
-        /** Closes it. Any thread, also while a call waits. */
-        void close();
-    }
-
-    private record Idle(RaftPeer peer, Line line, Timestamp since) {}
+    private record Idle(RaftPeer peer, PeerLine line, Timestamp since) {}
 
     /** @param parameters of this node's Raft server */
     public PeerMessages(RaftPeerId self, RaftGroupId group, Parameters parameters, boolean throughGrpc) {
@@ -72,7 +63,7 @@ public final class PeerMessages implements Closeable {
                 .setReplyId(peer.getId().toByteString());
         header.getRaftGroupIdBuilder().setId(group.toByteString());
         RaftRpcRequestProto request = signer.signed(RequestHeader.withMessage(header.build(), message));
-        Line used = takeIdle(peer);
+        PeerLine used = takeIdle(peer);
         if (used != null) {
             try {
                 return call(peer, used, request, timeoutMillis);
@@ -85,7 +76,7 @@ public final class PeerMessages implements Closeable {
         return call(peer, connect(peer), request, timeoutMillis);
     }
 
-    private ByteString call(RaftPeer peer, Line line, RaftRpcRequestProto request, int timeoutMillis)
+    private ByteString call(RaftPeer peer, PeerLine line, RaftRpcRequestProto request, int timeoutMillis)
             throws IOException {
         try {
             ByteString answer = line.call(request, timeoutMillis).getValue();
@@ -99,7 +90,7 @@ public final class PeerMessages implements Closeable {
         }
     }
 
-    private @Nullable Line takeIdle(RaftPeer peer) {
+    private @Nullable PeerLine takeIdle(RaftPeer peer) {
         synchronized (idle) {
             for (int i = idle.size() - 1; i >= 0; i--) {
                 RaftPeer other = idle.get(i).peer();
@@ -111,8 +102,8 @@ public final class PeerMessages implements Closeable {
         }
     }
 
-    private Line connect(RaftPeer peer) throws IOException {
-        Line line = throughGrpc
+    private PeerLine connect(RaftPeer peer) throws IOException {
+        PeerLine line = throughGrpc
                 ? new GrpcLine(peer, security)
                 : new TcpLine(new PeerClient(peer, security, CONNECT_MILLIS));
         open.add(line);
@@ -123,7 +114,7 @@ public final class PeerMessages implements Closeable {
         return line;
     }
 
-    private void discard(Line line) {
+    private void discard(PeerLine line) {
         open.remove(line);
         line.close();
     }
@@ -144,7 +135,7 @@ public final class PeerMessages implements Closeable {
         open.forEach(this::discard);
     }
 
-    private record TcpLine(PeerClient client) implements Line {
+    private record TcpLine(PeerClient client) implements PeerLine {
         @Override
         public BytesValue call(RaftRpcRequestProto request, int timeoutMillis) throws IOException {
             return client.send(Frames.MESSAGE, request, BytesValue.parser(), timeoutMillis);

@@ -79,7 +79,8 @@ final class RatisBorder {
     /** Returns the entries or the heartbeat as they must be sent: with the leader's terms, until the follower has acknowledged an entry. */
     AppendEntriesRequestProto beforeSending(AppendEntriesRequestProto request) {
         check.ifPresent(rules -> rules.sends(request));
-        boolean matches = participants.hasAcknowledged(request.getServerRequest().getReplyId());
+        boolean matches =
+                participants.hasAcknowledged(request.getServerRequest().getReplyId());
         return matches || forks.isEmpty() ? request : forks.get().withTerms(request);
     }
 }

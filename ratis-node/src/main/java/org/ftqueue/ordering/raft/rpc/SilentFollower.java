@@ -37,7 +37,7 @@ final class SilentFollower {
                         appender.getFollower().getLastRpcResponseTime().elapsedTimeMs();
                 logged &= silentMillis > limitMillis;
                 if (Math.min(silentMillis, connected.elapsedTimeMs())
-                        > (sendsSnapshot.getAsBoolean() ? TcpRaftRpc.INSTALL_MILLIS : limitMillis)) {
+                        > (sendsSnapshot.getAsBoolean() ? SnapshotParts.INSTALL_MILLIS : limitMillis)) {
                     if (!logged) {
                         logged = true;
                         events.notice(appender.getFollowerId() + " has not answered its leader for "

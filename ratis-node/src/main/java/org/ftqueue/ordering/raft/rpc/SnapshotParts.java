@@ -17,6 +17,9 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 
 /** Reads a snapshot file as requests for one follower. Unlike Ratis' iterator it can be closed in mid-transfer. Not thread-safe. */
 final class SnapshotParts implements Closeable {
+    /** The last part of a snapshot is answered when all of it is loaded. */
+    static final int INSTALL_MILLIS = 120_000;
+
     private final RaftServer.Division leader;
     private final long term;
     private final int partBytes;

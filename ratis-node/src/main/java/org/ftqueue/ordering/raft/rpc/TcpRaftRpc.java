@@ -27,8 +27,6 @@ import org.apache.ratis.util.PeerProxyMap;
 
 /** What Ratis sees of it: calls to the other nodes, and a server for theirs. */
 final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<PeerClient>> {
-    /** The last part of a snapshot is answered when all of it is loaded. */
-    static final int INSTALL_MILLIS = 120_000;
 
     private static final int NARROW_BYTES_PER_SECOND = 1 << 15;
 
@@ -175,7 +173,11 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto call) throws IOException {
         return peer(call.getServerRequest())
-                .send(Frames.INSTALL, self.signed(call), InstallSnapshotReplyProto.parser(), INSTALL_MILLIS);
+                .send(
+                        Frames.INSTALL,
+                        self.signed(call),
+                        InstallSnapshotReplyProto.parser(),
+                        SnapshotParts.INSTALL_MILLIS);
     }
 
     /** @param group a call in it to this node */
