@@ -67,7 +67,7 @@ public final class ClusterConfigFile {
         return parse(source, yaml, Path.of(""), Overrides.NONE).config();
     }
 
-    static EffectiveConfig parse(String file, String yaml, Path directory, Overrides overrides) {
+    public static EffectiveConfig parse(String file, String yaml, Path directory, Overrides overrides) {
         return new ConfigRecords(Settings.parse(ConfigKeys.FILE, file, yaml, overrides)).make(directory);
     }
 

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** What was found wrong so far. All of it is told at once. */
-final class ConfigErrors {
+public final class ConfigErrors {
     private final List<Mistake> found = new ArrayList<>();
 
     private record Mistake(Origin origin, String line) {
@@ -19,12 +19,12 @@ final class ConfigErrors {
         found.add(new Mistake(origin, origin.where() + ": " + problem));
     }
 
-    void add(Setting setting, String problem) {
+    public void add(Setting setting, String problem) {
         found.add(new Mistake(setting.origin(), setting.mistake(problem)));
     }
 
     /** @throws ConfigException if there is one */
-    void throwIfAny() {
+    public void throwIfAny() {
         if (!found.isEmpty()) {
             found.sort(Comparator.comparingInt(Mistake::order));
             throw new ConfigException(found.stream().map(Mistake::line).toList());

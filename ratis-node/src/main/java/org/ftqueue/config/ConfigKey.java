@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param says     the same for people
  * @param meaning  one or two sentences
  */
-record ConfigKey<T>(
+public record ConfigKey<T>(
         Section section,
         String name,
         ValueType<T> type,
@@ -21,7 +21,7 @@ record ConfigKey<T>(
         String meaning) {
 
     /** The parts of the file. */
-    enum Section {
+    public enum Section {
         TOP(""),
         /** A list; each of its entries has the keys of this section. */
         NODES("nodes"),
@@ -51,31 +51,32 @@ record ConfigKey<T>(
         }
 
         /** Its own key in the file; empty for the top. */
-        String title() {
+        public String title() {
             return title;
         }
     }
 
-    static <T> ConfigKey<T> required(Section section, String name, ValueType<T> type, String meaning) {
+    public static <T> ConfigKey<T> required(Section section, String name, ValueType<T> type, String meaning) {
         return new ConfigKey<>(section, name, type, Optional.empty(), true, "required", meaning);
     }
 
-    static <T> ConfigKey<T> otherwise(Section section, String name, ValueType<T> type, T value, String meaning) {
+    public static <T> ConfigKey<T> otherwise(Section section, String name, ValueType<T> type, T value, String meaning) {
         return new ConfigKey<>(section, name, type, Optional.of(value), false, value.toString(), meaning);
     }
 
     /** @param says what it is when it is not given */
-    static <T> ConfigKey<T> follows(Section section, String name, ValueType<T> type, String says, String meaning) {
+    public static <T> ConfigKey<T> follows(
+            Section section, String name, ValueType<T> type, String says, String meaning) {
         return new ConfigKey<>(section, name, type, Optional.empty(), false, says, meaning);
     }
 
     /** Returns the same key with another default. */
-    ConfigKey<T> withDefault(T other) {
+    public ConfigKey<T> withDefault(T other) {
         return otherwise(section, name, type, other, meaning);
     }
 
     /** @param node the path of the node or member, where the key is one of these */
-    String path(String node) {
+    public String path(String node) {
         return switch (section) {
             case TOP -> name;
             case NODES, MEMBERS, DATA_CENTRES -> node + "." + name;
@@ -84,7 +85,7 @@ record ConfigKey<T>(
     }
 
     /** For keys that exist once. */
-    String path() {
+    public String path() {
         return path(section.title());
     }
 }

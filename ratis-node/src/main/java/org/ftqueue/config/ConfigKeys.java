@@ -13,7 +13,7 @@ import org.ftqueue.config.ConfigKey.Section;
  * The declaration of all keys of a cluster's file, the only one: the reader, its messages, the example and the page in the documentation
  * come from here.
  */
-final class ConfigKeys {
+public final class ConfigKeys {
     private static final RaftConfig RAFT = RaftConfig.DEFAULT;
     private static final QueueLimits LIMITS = QueueLimits.OF_NEW_CLUSTER;
 
@@ -162,19 +162,19 @@ final class ConfigKeys {
             "Nodes talk to each other through gRPC, as Ratis ships it, and not in frames of their own, which take less time."
                     + " The same on every node: stop them all to change it.");
 
-    static final ConfigKey<Integer> MAX_QUEUES = otherwise(
+    public static final ConfigKey<Integer> MAX_QUEUES = otherwise(
             Section.LIMITS,
             "maxQueues",
             ValueType.whole(1, Integer.MAX_VALUE, "queues"),
             LIMITS.maxQueues(),
             "How many queues may exist.");
-    static final ConfigKey<QueueLimit> MAX_ITEMS = otherwise(
+    public static final ConfigKey<QueueLimit> MAX_ITEMS = otherwise(
             Section.LIMITS,
             "maxItemsPerQueue",
             QueueLimit.type("items"),
             new QueueLimit(LIMITS.maxItemsPerQueue()),
             "How many items one queue may hold.");
-    static final ConfigKey<QueueLimit> MAX_BYTES = otherwise(
+    public static final ConfigKey<QueueLimit> MAX_BYTES = otherwise(
             Section.LIMITS,
             "maxBytesPerQueue",
             QueueLimit.type("bytes"),
@@ -182,7 +182,7 @@ final class ConfigKeys {
             "How many bytes of items one queue may hold.");
 
     /** In the order of the file. */
-    static final ConfigSchema FILE = new ConfigSchema(
+    public static final ConfigSchema FILE = new ConfigSchema(
             List.of(
                     CLUSTER,
                     DATA,

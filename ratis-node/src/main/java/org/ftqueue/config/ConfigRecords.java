@@ -14,7 +14,7 @@ import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.TlsFiles;
 
 /** Makes records of settings, and finds what is wrong between them. */
-final class ConfigRecords {
+public final class ConfigRecords {
     private final Settings settings;
     private final Map<String, NodeId> taken = new HashMap<>();
 
@@ -55,7 +55,7 @@ final class ConfigRecords {
         return new EffectiveConfig(config, effective);
     }
 
-    static QueueLimits limits(Settings settings, ConfigKey<QueueLimit> items, ConfigKey<QueueLimit> bytes) {
+    public static QueueLimits limits(Settings settings, ConfigKey<QueueLimit> items, ConfigKey<QueueLimit> bytes) {
         return new QueueLimits(
                 settings.read(ConfigKeys.MAX_QUEUES),
                 settings.read(items).value(),

@@ -12,13 +12,13 @@ import org.ftqueue.config.ConfigKey.Section;
  * @param id      tells its entries apart
  * @param entry   what one of them is called in messages
  */
-record ConfigSchema(List<ConfigKey<?>> keys, Section entries, ConfigKey<?> id, String entry) {
+public record ConfigSchema(List<ConfigKey<?>> keys, Section entries, ConfigKey<?> id, String entry) {
 
-    ConfigSchema {
+    public ConfigSchema {
         keys = List.copyOf(keys);
     }
 
-    List<ConfigKey<?>> of(Section section) {
+    public List<ConfigKey<?>> of(Section section) {
         return keys.stream().filter(key -> key.section() == section).toList();
     }
 
@@ -27,7 +27,7 @@ record ConfigSchema(List<ConfigKey<?>> keys, Section entries, ConfigKey<?> id, S
     }
 
     /** Sections below the top, in the order of the file. */
-    List<Section> sections() {
+    public List<Section> sections() {
         return keys.stream()
                 .map(ConfigKey::section)
                 .filter(section -> section != Section.TOP)
@@ -42,7 +42,7 @@ record ConfigSchema(List<ConfigKey<?>> keys, Section entries, ConfigKey<?> id, S
     }
 
     /** Whether the file is of this kind: it has the first key, or the list. */
-    boolean isOf(String file, String yaml) {
+    public boolean isOf(String file, String yaml) {
         List<String> keysAtTop = FileSettings.topKeys(file, yaml);
         return keysAtTop.contains(keys.get(0).name()) || keysAtTop.contains(entries.title());
     }

@@ -19,7 +19,7 @@ public final class ConfigText {
     private ConfigText() {}
 
     /** @throws ConfigException if it cannot be read, is too long or is not text */
-    static String read(Path file) {
+    public static String read(Path file) {
         return read(file, "'ftq config example' prints one");
     }
 
@@ -59,16 +59,16 @@ public final class ConfigText {
     }
 
     /** A setting on a line of its own. */
-    static void line(StringBuilder out, String indent, ConfigKey<?> key, Object value) {
+    public static void line(StringBuilder out, String indent, ConfigKey<?> key, Object value) {
         out.append(indent).append(key.name()).append(": ").append(value).append('\n');
     }
 
     /** The part of an entry that says where a process is found, and where it listens if that is elsewhere. */
-    static String host(String host, String bind) {
+    public static String host(String host, String bind) {
         return ", host: " + quoted(host) + (bind.equals(host) ? "" : ", bind: " + quoted(bind));
     }
 
-    static void limits(StringBuilder out, QueueLimits limits) {
+    public static void limits(StringBuilder out, QueueLimits limits) {
         out.append("limits:\n");
         line(out, "  ", ConfigKeys.MAX_QUEUES, limits.maxQueues());
         line(out, "  ", ConfigKeys.MAX_ITEMS, limits.maxItemsPerQueue());
@@ -76,7 +76,7 @@ public final class ConfigText {
     }
 
     /** A value that YAML takes as it is. */
-    static String quoted(String text) {
+    public static String quoted(String text) {
         return "'" + text.replace("'", "''") + "'";
     }
 

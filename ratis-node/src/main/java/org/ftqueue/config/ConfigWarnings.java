@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What a configuration may say and its author probably does not want. */
-final class ConfigWarnings {
+public final class ConfigWarnings {
     private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
 
     private final List<Setting> settings;
     private final List<String> warnings = new ArrayList<>();
 
     /** A node, member or data centre. */
-    record Server(String name, String host, String bind) {}
+    public record Server(String name, String host, String bind) {}
 
     private ConfigWarnings(List<Setting> settings) {
         this.settings = settings;
@@ -42,7 +42,7 @@ final class ConfigWarnings {
     }
 
     /** Returns the warnings that apply to the addresses of any kind of server. */
-    static List<String> ofAddresses(List<Server> servers, String plural, String needed) {
+    public static List<String> ofAddresses(List<Server> servers, String plural, String needed) {
         ConfigWarnings found = new ConfigWarnings(List.of());
         found.unreachable(servers, plural);
         found.exposed(servers, needed);

@@ -1,34 +1,34 @@
 package org.ftqueue.config;
 
 /** Lines of a file to begin with: keys, and above each what it means. */
-final class ExampleText {
+public final class ExampleText {
     private static final int COLUMNS = 110;
 
     private final StringBuilder out = new StringBuilder();
 
-    ExampleText append(Object text) {
+    public ExampleText append(Object text) {
         out.append(text);
         return this;
     }
 
-    void key(String indent, ConfigKey<?> key, Object value) {
+    public void key(String indent, ConfigKey<?> key, Object value) {
         comment(indent, key.meaning());
         ConfigText.line(out, indent, key, value);
     }
 
     /** A key that holds anyway, as a comment. */
-    void leftOut(String indent, ConfigKey<?> key, Object value) {
+    public void leftOut(String indent, ConfigKey<?> key, Object value) {
         comment(indent, key.meaning());
         ConfigText.line(out, indent + "#", key, value);
     }
 
     /** Begins the list, and says what the keys of its entries mean. */
-    void entries(ConfigSchema schema) {
+    public void entries(ConfigSchema schema) {
         out.append('\n').append(schema.entries().title()).append(":\n");
         schema.of(schema.entries()).forEach(key -> comment("  ", key.name() + ": " + key.meaning()));
     }
 
-    void comment(String indent, String text) {
+    public void comment(String indent, String text) {
         int column = 0;
         for (String word : text.split(" ")) {
             if (column == 0 || column + 1 + word.length() > COLUMNS) {

@@ -39,7 +39,7 @@ public final class GroupConfigFile {
         return GroupKeys.FILE.isOf(file.toString(), ConfigText.read(file));
     }
 
-    static EffectiveGroup parse(String file, String yaml, Overrides overrides) {
+    public static EffectiveGroup parse(String file, String yaml, Overrides overrides) {
         return new GroupRecords(Settings.parse(GroupKeys.FILE, file, yaml, overrides)).make();
     }
 

@@ -9,7 +9,7 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.config.ConfigKey.Section;
 
 /** The declaration of all keys of a sequencer group's file, as {@link ConfigKeys} is for a cluster's. */
-final class GroupKeys {
+public final class GroupKeys {
 
     static final ConfigKey<String> GROUP = required(
             Section.TOP,
@@ -73,7 +73,7 @@ final class GroupKeys {
             ConfigKeys.MAX_BYTES.withDefault(new QueueLimit(QueueLimits.DEFAULT.maxBytesPerQueue()));
 
     /** In the order of the file. */
-    static final ConfigSchema FILE = new ConfigSchema(
+    public static final ConfigSchema FILE = new ConfigSchema(
             List.of(
                     GROUP,
                     DATAGRAM_BYTES,

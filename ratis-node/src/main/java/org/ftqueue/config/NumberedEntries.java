@@ -15,7 +15,7 @@ import org.ftqueue.api.HostAndPort;
  *
  * @param entry what one of them is called in messages
  */
-record NumberedEntries(
+public record NumberedEntries(
         String entry,
         int firstId,
         ConfigKey<Integer> id,
@@ -28,7 +28,7 @@ record NumberedEntries(
     }
 
     /** In order of their ids; one whose id or port is wrong is left out. */
-    <T> List<T> read(Settings settings, Constructor<T> constructor) {
+    public <T> List<T> read(Settings settings, Constructor<T> constructor) {
         SortedMap<Integer, T> entries = new TreeMap<>();
         SortedMap<Integer, String> paths = new TreeMap<>();
         Map<HostAndPort, Integer> taken = new HashMap<>();

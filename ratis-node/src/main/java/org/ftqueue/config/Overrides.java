@@ -83,7 +83,7 @@ public record Overrides(List<String> flags, Map<String, String> variables) {
                 .anyMatch(section -> section.isFree() && path.startsWith(section.title() + "."));
     }
 
-    static boolean isVariable(ConfigSchema schema, String name) {
+    public static boolean isVariable(ConfigSchema schema, String name) {
         return isOfSection(schema, name)
                 || schema.of(Section.TOP).stream().anyMatch(key -> name.equals(variable(key.path())));
     }
@@ -95,7 +95,7 @@ public record Overrides(List<String> flags, Map<String, String> variables) {
     }
 
     /** The variable of a key. */
-    static String variable(String path) {
+    public static String variable(String path) {
         String words = BEFORE_CAPITAL.matcher(path).replaceAll("_").replace('.', '_');
         return "FTQ_" + words.toUpperCase(Locale.ROOT);
     }

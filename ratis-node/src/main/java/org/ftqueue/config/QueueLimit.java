@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.ftqueue.api.QueueLimits;
 
 /** A limit on the items or bytes of one queue, as a configuration has it: a number, or {@code none} in any case. */
-record QueueLimit(long value) {
+public record QueueLimit(long value) {
     private static final String NONE = "none";
 
     /** Returns the type of a key that holds such a limit. */

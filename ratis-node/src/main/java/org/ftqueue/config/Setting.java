@@ -9,7 +9,7 @@ package org.ftqueue.config;
 public record Setting(String path, String value, Origin origin) {
 
     /** A line about it. In a file the line number alone does not say which key; elsewhere the origin does. */
-    String mistake(String problem) {
+    public String mistake(String problem) {
         return origin.where() + ": " + (origin instanceof Origin.File ? "'" + path + "' " : "") + problem;
     }
 }

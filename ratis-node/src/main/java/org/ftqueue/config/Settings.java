@@ -12,7 +12,7 @@ import java.util.Set;
 import org.ftqueue.tls.Secrets;
 
 /** What was said, flat, and what became of it. Values said later replace those said earlier. */
-final class Settings {
+public final class Settings {
     private final ConfigErrors errors = new ConfigErrors();
     private final Map<String, Setting> given = new HashMap<>();
     private final Map<String, String> secrets = new HashMap<>();
@@ -28,19 +28,19 @@ final class Settings {
      *
      * @throws ConfigException if it is no YAML at all
      */
-    static Settings parse(ConfigSchema schema, String file, String yaml, Overrides overrides) {
+    public static Settings parse(ConfigSchema schema, String file, String yaml, Overrides overrides) {
         Settings settings = new Settings();
         FileSettings.add(schema, file, yaml, settings);
         overrides.apply(schema, settings);
         return settings;
     }
 
-    ConfigErrors errors() {
+    public ConfigErrors errors() {
         return errors;
     }
 
     /** What was given for this path, if anything, is a mistake. */
-    void reject(String path, String problem) {
+    public void reject(String path, String problem) {
         given(path).ifPresent(setting -> errors.add(setting, problem));
     }
 
@@ -71,7 +71,7 @@ final class Settings {
     }
 
     /** Their paths, in the order of the file. */
-    List<String> entries() {
+    public List<String> entries() {
         return List.copyOf(entries.keySet());
     }
 
@@ -80,12 +80,12 @@ final class Settings {
         return entries.get(entries().get(index));
     }
 
-    Optional<Setting> given(String path) {
+    public Optional<Setting> given(String path) {
         return Optional.ofNullable(given.get(path));
     }
 
     /** What was given in a section whose keys are not declared, in the order of their names. */
-    List<Setting> of(ConfigKey.Section section) {
+    public List<Setting> of(ConfigKey.Section section) {
         return given.values().stream()
                 .filter(setting -> setting.path().startsWith(section.title() + "."))
                 .sorted(Comparator.comparing(Setting::path))
@@ -93,12 +93,12 @@ final class Settings {
     }
 
     /** The values in force, in the order in which they were read. */
-    List<Setting> effective() {
+    public List<Setting> effective() {
         return List.copyOf(effective);
     }
 
     /** A key that exists once and has a value of its own when it is not given. */
-    <T> T read(ConfigKey<T> key) {
+    public <T> T read(ConfigKey<T> key) {
         return read(key, "").orElseThrow();
     }
 
@@ -111,7 +111,7 @@ final class Settings {
     }
 
     /** Empty if it is not given and has no value of its own; a wrong one counts as not given. */
-    <T> Optional<T> read(ConfigKey<T> key, String node) {
+    public <T> Optional<T> read(ConfigKey<T> key, String node) {
         String path = key.path(node);
         Setting setting = given.get(path);
         if (setting != null) {
@@ -127,7 +127,7 @@ final class Settings {
     }
 
     /** One that was given; empty if it is wrong. */
-    <T> Optional<T> read(ConfigKey<T> key, Setting setting) {
+    public <T> Optional<T> read(ConfigKey<T> key, Setting setting) {
         Optional<T> value = key.type().parse().apply(setting.value());
         if (value.isPresent()) {
             effective.add(new Setting(setting.path(), value.get().toString(), setting.origin()));

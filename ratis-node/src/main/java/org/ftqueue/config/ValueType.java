@@ -15,7 +15,7 @@ import org.ftqueue.text.Unit;
  * @param unit  of a number; empty for other values
  * @param parse empty for a text that is not one of them
  */
-record ValueType<T>(String says, String unit, Function<String, Optional<T>> parse) {
+public record ValueType<T>(String says, String unit, Function<String, Optional<T>> parse) {
     private static final Pattern PATH = Pattern.compile("[^\\x00]+");
     private static final Pattern CLUSTER_NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
     private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,252})");
@@ -33,7 +33,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
                 .orElse("");
     }
 
-    static ValueType<String> clusterName() {
+    public static ValueType<String> clusterName() {
         return text("1 to 64 letters, digits, - or _", CLUSTER_NAME);
     }
 
@@ -50,7 +50,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
     }
 
     /** An address for others to connect to. */
-    static ValueType<String> host() {
+    public static ValueType<String> host() {
         return new ValueType<>(
                 "a host name or IP address that others can reach, without a port",
                 "",
@@ -58,7 +58,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
     }
 
     /** An address to listen on. */
-    static ValueType<String> bind() {
+    public static ValueType<String> bind() {
         return new ValueType<>(
                 "a host name or IP address without a port, or 0.0.0.0 or :: for all addresses of the machine",
                 "",
@@ -78,7 +78,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
                 url.says, "", url.parse.andThen(value -> value.map(text -> text.replaceFirst("/$", ""))));
     }
 
-    static ValueType<Integer> port() {
+    public static ValueType<Integer> port() {
         return whole(1, 65_535, "port");
     }
 
@@ -86,25 +86,25 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
         return either(TlsConfig.Mode.REQUIRED, TlsConfig.Mode.OPTIONAL);
     }
 
-    static ValueType<Boolean> truth() {
+    public static ValueType<Boolean> truth() {
         return either(true, false);
     }
 
-    static ValueType<String> multicastAddress() {
+    public static ValueType<String> multicastAddress() {
         return text("an IP address from 224.0.0.0 to 239.255.255.255, or one that begins with ff", MULTICAST);
     }
 
-    static ValueType<String> interfaceName() {
+    public static ValueType<String> interfaceName() {
         return text("the name of a network interface such as eth0", Pattern.compile("[^\\s\\x00/]{1,64}"));
     }
 
-    static ValueType<Integer> whole(int min, int max, String unit) {
+    public static ValueType<Integer> whole(int min, int max, String unit) {
         ValueType<Long> wide = whole((long) min, max, unit);
         return new ValueType<>(wide.says, unit, wide.parse.andThen(value -> value.map(Long::intValue)));
     }
 
     /** Digits may be grouped: 1_000_000. A duration or a size may have its own unit: 2s, 10GiB. */
-    static ValueType<Long> whole(long min, long max, String unit) {
+    public static ValueType<Long> whole(long min, long max, String unit) {
         Optional<Unit> measured = Unit.withSymbol(unit);
         return new ValueType<>("a number from " + min + " to " + max, unit, text -> {
             try {
@@ -133,7 +133,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
                         .findFirst());
     }
 
-    static <T> ValueType<T> parsedBy(String says, Function<String, T> parser) {
+    public static <T> ValueType<T> parsedBy(String says, Function<String, T> parser) {
         return new ValueType<>(says, "", text -> {
             try {
                 return Optional.of(parser.apply(text));

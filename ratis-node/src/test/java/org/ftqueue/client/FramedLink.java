@@ -23,7 +23,7 @@ import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
 /** One connection to the leader of an {@link UnreliableCluster}, in the bytes of the binary protocol. Confined to the test's thread. */
-final class FramedLink implements Route.Listener {
+public final class FramedLink implements Route.Listener {
     private static final NodeId NODE = new NodeId("n1");
     private static final Optional<UUID> CLUSTER_ID = Optional.of(new UUID(1, 1));
     private static final NodeLevels LEVELS = new NodeLevels(Level.NEWEST, Level.NEWEST);
@@ -56,14 +56,14 @@ final class FramedLink implements Route.Listener {
     private boolean closed;
 
     /** @param dropped runs when the cluster has ended the connection */
-    FramedLink(UnreliableCluster cluster, Consumer<byte[]> toClient, Runnable dropped) {
+    public FramedLink(UnreliableCluster cluster, Consumer<byte[]> toClient, Runnable dropped) {
         this.route = cluster.route(this);
         this.toClient = toClient;
         this.dropped = dropped;
     }
 
     /** Takes whole frames of the client. */
-    void receive(byte[] frames) {
+    public void receive(byte[] frames) {
         ByteBuffer rest = ByteBuffer.wrap(frames);
         while (rest.hasRemaining() && !closed) {
             byte[] frame = new byte[rest.getInt()];
@@ -93,7 +93,7 @@ final class FramedLink implements Route.Listener {
     }
 
     /** Ends the waits of the connection, as a node does. */
-    void close() {
+    public void close() {
         if (!closed) {
             closed = true;
             awaits.forEach(each -> route.send(new ClientFrame.CancelAwait(each)));

@@ -6,13 +6,13 @@ import org.ftqueue.env.Sockets;
 import org.jspecify.annotations.Nullable;
 
 /** Copies bytes between a caller and an address, as a TCP proxy does. Confined to the thread of the caller's connection. */
-final class Splice implements Connection.Handler {
+public final class Splice implements Connection.Handler {
     private final Sockets sockets;
     private final NodeAddress target;
     private final ByteArrayOutputStream early = new ByteArrayOutputStream();
     private @Nullable Connection inner;
 
-    Splice(Sockets sockets, NodeAddress target) {
+    public Splice(Sockets sockets, NodeAddress target) {
         this.sockets = sockets;
         this.target = target;
     }

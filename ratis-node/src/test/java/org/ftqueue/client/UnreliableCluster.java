@@ -44,9 +44,9 @@ import org.ftqueue.wire.queue.QueueOps;
  * A cluster with the real replicated state, in virtual time. By chance requests are refused, late or lost on their way,
  * answers too, and at times nothing is ordered; or a test says what gets lost.
  */
-final class UnreliableCluster implements EventThread {
+public final class UnreliableCluster implements EventThread {
     /** An empty one. */
-    static final QueueRef QUEUE = QueueRef.of(1);
+    public static final QueueRef QUEUE = QueueRef.of(1);
 
     private static final long LONGEST_OUTAGE_MILLIS = 3_000;
 
@@ -81,7 +81,7 @@ final class UnreliableCluster implements EventThread {
     private Optional<Identity> caller = Optional.empty();
 
     /** What never arrives. Sessions are opened all the same. */
-    enum Lost {
+    public enum Lost {
         NOTHING,
         COMMANDS,
         ANSWERS_TO_COMMANDS,
@@ -89,7 +89,7 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** Does by chance whatever can go wrong. */
-    UnreliableCluster(long seed) {
+    public UnreliableCluster(long seed) {
         chance = new Random(seed);
         order(Envelope.open());
         order(Envelope.command(
@@ -100,12 +100,12 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** Does what a test says, and nothing by chance. */
-    UnreliableCluster() {
+    public UnreliableCluster() {
         this(0);
         heal();
     }
 
-    FtqClient client(ClientOptions options) {
+    public FtqClient client(ClientOptions options) {
         return client(options, Instant.EPOCH);
     }
 
@@ -126,7 +126,7 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** Returns the connections of a client that has no {@link Dispatcher} in this JVM. */
-    Route route(Route.Listener listener) {
+    public Route route(Route.Listener listener) {
         return new Link(listener);
     }
 
@@ -155,7 +155,7 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** Lets so much time pass. */
-    void pass(long millis) {
+    public void pass(long millis) {
         boolean[] over = {false};
         events.after(TimeUnit.MILLISECONDS.toNanos(millis), () -> over[0] = true);
         while (!over[0]) {
@@ -172,7 +172,7 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** Forgets the session of the last command that a client has sent. */
-    void closeLastSession() {
+    public void closeLastSession() {
         order(Envelope.close(lastSession));
     }
 
@@ -183,25 +183,25 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** Lets time pass until it is there. */
-    <T> T answered(CompletableFuture<T> answer) {
+    public <T> T answered(CompletableFuture<T> answer) {
         while (!answer.isDone()) {
             pass(10);
         }
         return answer.join();
     }
 
-    void raiseLevel(Level next) {
+    public void raiseLevel(Level next) {
         order(Rig.raiseLevel(next));
         level = next;
     }
 
     /** From now on all clients have this name. */
-    void identify(String name) {
+    public void identify(String name) {
         caller = Optional.of(Identity.client(name));
     }
 
     /** From now on nodes wake waiters, and the leader adds an entry every second, as with Raft. */
-    void announceItems() {
+    public void announceItems() {
         announcing = true;
         Rig.deliver(replica, new OrderedEntry(++index, events.nowNanos(), List.of(), 0));
         schedule(1_000, this::announceItems);
@@ -219,18 +219,18 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** As {@link #announceItems}; the nodes also hold takes. Such a take is ordered right after its push, and is not counted as submitted. */
-    void holdTakes() {
+    public void holdTakes() {
         holding = true;
         announceItems();
     }
 
     /** Returns how many requests clients have sent for the log. */
-    long submitted() {
+    public long submitted() {
         return submitted;
     }
 
     /** Returns how many of them were commands, and neither reads nor requests about sessions. */
-    long submittedCommands() {
+    public long submittedCommands() {
         return submittedCommands;
     }
 
@@ -240,12 +240,12 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** From now on one read is answered in so many milliseconds, and the others are BUSY. */
-    void paceReads(long millis) {
+    public void paceReads(long millis) {
         readNanos = TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
     /** Tells the state a time of day, without which it keeps no done items. */
-    void tellTimeOfDay() {
+    public void tellTimeOfDay() {
         tellTimeOfDay(0);
     }
 
@@ -255,16 +255,16 @@ final class UnreliableCluster implements EventThread {
         Rig.deliver(replica, new OrderedEntry(++index, events.nowNanos(), millis, List.of(), 0));
     }
 
-    Replica replica() {
+    public Replica replica() {
         return replica;
     }
 
     /** Sets whether each request is refused for want of a leader. */
-    void setLeaderless(boolean refuses) {
+    public void setLeaderless(boolean refuses) {
         leaderless = refuses;
     }
 
-    void lose(Lost what) {
+    public void lose(Lost what) {
         lost = what;
     }
 
@@ -274,18 +274,18 @@ final class UnreliableCluster implements EventThread {
     }
 
     /** Nothing more comes over the connections that there are, though they stay open. */
-    void pauseConnectedNodes() {
+    public void pauseConnectedNodes() {
         silentConnections = connections;
     }
 
     /** From now on nothing goes wrong by chance. */
-    void heal() {
+    public void heal() {
         reliable = true;
         outageEndsNanos = events.nowNanos();
     }
 
     /** Orders nothing for a while. */
-    void fail() {
+    public void fail() {
         outageEndsNanos = events.nowNanos() + nanos(LONGEST_OUTAGE_MILLIS);
     }
 
@@ -301,7 +301,7 @@ final class UnreliableCluster implements EventThread {
         return outcome;
     }
 
-    int sessions() {
+    public int sessions() {
         return replica.figures().sessions();
     }
 

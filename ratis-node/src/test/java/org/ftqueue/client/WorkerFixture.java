@@ -34,30 +34,31 @@ import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Workers on the queues 'jobs' and 'results', in virtual time. A handler does its work at the end of the time that it takes. */
-abstract class WorkerFixture {
-    static final QueueRef RESULTS = QueueRef.of(Label.of("results"));
-    static final ClientOptions OPTIONS = ClientOptions.of(NodeAddress.parseList("127.0.0.1:1"))
+public abstract class WorkerFixture {
+    public static final QueueRef RESULTS = QueueRef.of(Label.of("results"));
+    public static final ClientOptions OPTIONS = ClientOptions.of(NodeAddress.parseList("127.0.0.1:1"))
             .withDeadline(Duration.ofSeconds(1))
             .withAttemptTimeout(Duration.ofMillis(300));
 
     /** Its backoff is always one second. */
-    static final WorkOptions JOBS = WorkOptions.of("jobs").withDelays(Duration.ofSeconds(1), Duration.ofSeconds(1));
+    public static final WorkOptions JOBS =
+            WorkOptions.of("jobs").withDelays(Duration.ofSeconds(1), Duration.ofSeconds(1));
 
-    static final long SECOND = 1_000;
-    static final long MINUTE = 60 * SECOND;
-    static final long HOUR = 60 * MINUTE;
+    public static final long SECOND = 1_000;
+    public static final long MINUTE = 60 * SECOND;
+    public static final long HOUR = 60 * MINUTE;
 
     static final Optional<Identity> ADMIN = Optional.of(Identity.client("admin"));
 
-    final List<String> heard = new ArrayList<>();
+    public final List<String> heard = new ArrayList<>();
     final List<String> backPressure = new ArrayList<>();
 
     /** For each death, the end of its line in the log. */
     final List<String> deathNotes = new ArrayList<>();
 
-    final List<String> handled = new ArrayList<>();
-    UnreliableCluster cluster = new UnreliableCluster();
-    FtqClient client = cluster.client(OPTIONS);
+    public final List<String> handled = new ArrayList<>();
+    public UnreliableCluster cluster = new UnreliableCluster();
+    public FtqClient client = cluster.client(OPTIONS);
     private SessionId session = new SessionId(new Position(1, 0));
     private long number = 1;
 
@@ -67,7 +68,7 @@ abstract class WorkerFixture {
     }
 
     @BeforeEach
-    void prepare() {
+    public void prepare() {
         cluster.raiseLevel(level());
         session = new SessionId(((Outcome.Applied) cluster.order(Envelope.open().by(ADMIN))).position());
         number = 0;
@@ -75,43 +76,43 @@ abstract class WorkerFixture {
     }
 
     /** Beside all clients, and without fail. */
-    Outcome order(QueueCommand command) {
+    public Outcome order(QueueCommand command) {
         RequestId id = new RequestId(session, ++number);
         return cluster.order(Envelope.command(Machine.QUEUE, id, number - 1, QueueOps.encode(command))
                 .by(ADMIN));
     }
 
-    Outcome order(AccessCommand command) {
+    public Outcome order(AccessCommand command) {
         return cluster.order(Rig.request(session, ++number, number - 1, command).by(ADMIN));
     }
 
-    void push(String... items) {
+    public void push(String... items) {
         order(new Push(QUEUE, Stream.of(items).map(Item::of).toList()));
     }
 
-    void allowDeliveries(int most) {
+    public void allowDeliveries(int most) {
         order(new QueueCommand.SetOptions(QUEUE, new QueueOptions(most, Optional.empty())));
     }
 
-    List<String> popAll(QueueRef queue) {
+    public List<String> popAll(QueueRef queue) {
         return order(new Pop(queue, 1_000, false)) instanceof Outcome.Applied applied
                 ? Replies.items(applied).stream().map(Item::text).toList()
                 : List.of();
     }
 
     /** Lists 'jobs' with its dead letters. */
-    List<QueuedItem> items() {
+    public List<QueuedItem> items() {
         var query = new QueueCommand.Query.Items(QUEUE, ItemFilter.ALL, Optional.empty(), 100, 100);
         Outcome page = cluster.order(
                 Envelope.read(Machine.QUEUE, QueueOps.encode(query)).by(ADMIN));
         return ItemOps.ITEMS.decodeReply(((Outcome.Applied) page).reply()).items();
     }
 
-    WorkLoop work(WorkOptions options, long handlerMillis, WorkHandler handler) {
+    public WorkLoop work(WorkOptions options, long handlerMillis, WorkHandler handler) {
         return work(client, options, handlerMillis, handler);
     }
 
-    WorkLoop work(FtqClient worker, WorkOptions options, long handlerMillis, WorkHandler handler) {
+    public WorkLoop work(FtqClient worker, WorkOptions options, long handlerMillis, WorkHandler handler) {
         return start(worker, options, task -> cluster.schedule(handlerMillis, task), handler);
     }
 
@@ -134,7 +135,7 @@ abstract class WorkerFixture {
         return loop;
     }
 
-    void note(WorkItem item) {
+    public void note(WorkItem item) {
         handled.add(item.text());
     }
 

@@ -70,7 +70,7 @@ public final class JsonScanner {
     }
 
     /** Reads an integer from 0 to {@link Long#MAX_VALUE}. */
-    long count() {
+    public long count() {
         skipSpace();
         Matcher digits = COUNT.matcher(text).region(position, text.length());
         require(digits.lookingAt());
@@ -89,7 +89,7 @@ public final class JsonScanner {
     }
 
     /** Returns the JSON string that {@link #string} reads as this text. */
-    static String quote(String text) {
+    public static String quote(String text) {
         StringBuilder json = new StringBuilder().append('"');
         for (int i = 0; i < text.length(); i++) {
             char each = text.charAt(i);

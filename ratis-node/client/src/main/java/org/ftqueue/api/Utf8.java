@@ -3,11 +3,11 @@ package org.ftqueue.api;
 import java.nio.charset.StandardCharsets;
 
 /** Bounds text by its length in UTF-8. */
-final class Utf8 {
+public final class Utf8 {
     private Utf8() {}
 
     /** Returns the text, or its longest beginning that has at most so many bytes and no part of a character. */
-    static String cut(String text, int maxBytes) {
+    public static String cut(String text, int maxBytes) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         if (utf8.length <= maxBytes) {
             return text;
@@ -20,7 +20,7 @@ final class Utf8 {
     }
 
     /** Returns false if the text has half of a surrogate pair, which has no UTF-8. */
-    static boolean canEncode(CharSequence text) {
+    public static boolean canEncode(CharSequence text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
                 return StandardCharsets.UTF_8.newEncoder().canEncode(text);
@@ -29,7 +29,7 @@ final class Utf8 {
         return true;
     }
 
-    static int length(String text) {
+    public static int length(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 }

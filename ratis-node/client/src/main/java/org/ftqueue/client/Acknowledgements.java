@@ -9,7 +9,7 @@ import org.ftqueue.env.EventThread;
  * Acknowledges what a listener has had: one acknowledgement at a time, each for everything since the one before.
  * Confined to the client's thread.
  */
-final class Acknowledgements {
+public final class Acknowledgements {
     private final EventThread thread;
     private final LongFunction<CompletableFuture<Answer>> acknowledge;
     private long handledThrough;
@@ -18,26 +18,26 @@ final class Acknowledgements {
     private boolean stopped;
 
     /** @param acknowledge sends one */
-    Acknowledgements(EventThread thread, LongFunction<CompletableFuture<Answer>> acknowledge) {
+    public Acknowledgements(EventThread thread, LongFunction<CompletableFuture<Answer>> acknowledge) {
         this.thread = thread;
         this.acknowledge = acknowledge;
     }
 
     /** The listener has had this message and those before it. */
-    void handled(long id) {
+    public void handled(long id) {
         handledThrough = Math.max(handledThrough, id);
         retry();
     }
 
     /** Acknowledges what was handled and could not be acknowledged, if there is something. */
-    void retry() {
+    public void retry() {
         if (!underWay) {
             flush();
         }
     }
 
     /** Acknowledges everything that was handled, whatever is under way: what is submitted next comes after it. */
-    void flush() {
+    public void flush() {
         if (handledThrough > submittedThrough && !stopped) {
             long through = handledThrough;
             submittedThrough = through;
@@ -46,7 +46,7 @@ final class Acknowledgements {
         }
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 

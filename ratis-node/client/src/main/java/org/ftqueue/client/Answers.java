@@ -12,11 +12,11 @@ import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.UnavailableException;
 
 /** Turns answers into values and exceptions. Thread-safe. */
-final class Answers {
+public final class Answers {
     private Answers() {}
 
     /** Returns the outcome of an applied operation, and throws the {@link #failure} of any other. */
-    static Outcome.Applied applied(Answer answer) {
+    public static Outcome.Applied applied(Answer answer) {
         if (answer.outcome() instanceof Outcome.Applied applied) {
             return applied;
         }
@@ -24,7 +24,7 @@ final class Answers {
     }
 
     /** Returns the exception for an answer that is not applied. */
-    static RuntimeException failure(Answer answer) {
+    public static RuntimeException failure(Answer answer) {
         if (answer.outcome() instanceof Outcome.Unknown unknown) {
             return new OutcomeUnknownException(answer.request().orElse(null), unknown.cause());
         }
@@ -35,20 +35,20 @@ final class Answers {
     }
 
     /** Returns whether the outcome is the refusal of a lease whose item was cancelled. */
-    static boolean isCancelled(Outcome outcome) {
+    public static boolean isCancelled(Outcome outcome) {
         return outcome instanceof Outcome.Rejected refusal
                 && refusal.detail().orElse(null) instanceof RejectionDetail.Cancelled;
     }
 
     /** Returns the queue of the refused step as that push names it, which may be by id; empty if the refusal names no push. */
-    static Optional<QueueRef> refusedTarget(Outcome.Rejected refusal, List<QueueCommand> steps) {
+    public static Optional<QueueRef> refusedTarget(Outcome.Rejected refusal, List<QueueCommand> steps) {
         return refusal.detail(RejectionDetail.RefusedStep.class)
                 .filter(step -> step.number() >= 1 && step.number() <= steps.size())
                 .map(step -> steps.get(step.number() - 1) instanceof QueueCommand.Push push ? push.queue() : null);
     }
 
     /** Returns whether the outcome is a refusal with this reason. */
-    static boolean isRefused(Outcome outcome, Reason reason) {
+    public static boolean isRefused(Outcome outcome, Reason reason) {
         return outcome instanceof Outcome.Rejected refusal && refusal.reason() == reason;
     }
 }

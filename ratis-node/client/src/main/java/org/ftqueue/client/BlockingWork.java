@@ -7,13 +7,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** Implements {@link Worker#run(Duration)}. A shutdown hook leaves the signals to the program, which a signal handler would not. */
-final class BlockingWork {
+public final class BlockingWork {
     /** Includes the 2 seconds in which the worker's relays move their last rows. */
     private static final long LISTENER_MILLIS = 3_000;
 
     private BlockingWork() {}
 
-    static void run(Worker worker, CompletableFuture<Void> over, Duration grace) {
+    public static void run(Worker worker, CompletableFuture<Void> over, Duration grace) {
         long graceMillis = TimeUnit.MILLISECONDS.convert(grace);
         Thread hook = new Thread(() -> stop(worker, over, graceMillis), "ftq-work-stop");
         try {

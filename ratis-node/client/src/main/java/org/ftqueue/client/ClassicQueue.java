@@ -13,7 +13,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.wire.queue.DeliveryOps;
 
 /** The classic operations over an {@link FtqClient}. */
-record ClassicQueue(FtqClient client) implements FTQueue {
+public record ClassicQueue(FtqClient client) implements FTQueue {
 
     @Override
     public int qCreate(int label) {

@@ -7,7 +7,7 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Reports failures that no caller hears of. The logger is looked up late, since that starts the JDK's logging. Thread-safe. */
-final class ClientLog {
+public final class ClientLog {
     /** The logger of the client as a whole. */
     static final String CLIENT = "org.ftqueue.client.FtqClient";
 
@@ -19,20 +19,20 @@ final class ClientLog {
         this(source.getName());
     }
 
-    ClientLog(String name) {
+    public ClientLog(String name) {
         this.name = name;
     }
 
-    static void warn(String line) {
+    public static void warn(String line) {
         new ClientLog(CLIENT).log(Level.WARNING, line);
     }
 
-    void log(Level level, String line) {
+    public void log(Level level, String line) {
         log(level, line, null);
     }
 
     /** The JDK's logging removes its handlers when the JVM begins to exit. From then on, the line goes to standard error. */
-    void log(Level level, String line, @Nullable Throwable why) {
+    public void log(Level level, String line, @Nullable Throwable why) {
         System.getLogger(name).log(level, line, why);
         if (isExiting() && Logger.getLogger("").getHandlers().length == 0) {
             LogRecord record =

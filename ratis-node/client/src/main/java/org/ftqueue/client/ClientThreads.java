@@ -9,25 +9,25 @@ import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 
 /** The one thread that all clients of a process share, started with the first of them, and one for hashing passwords. */
-final class ClientThreads {
-    static final Sockets SOCKETS = Sockets.forClient(1, "ftq-client");
+public final class ClientThreads {
+    public static final Sockets SOCKETS = Sockets.forClient(1, "ftq-client");
 
     private static final long IDLE_SECONDS = 5;
 
     /** A hash takes so long that nothing else may wait for it. */
-    static final Executor PASSWORDS = whileNeeded("ftq-passwords", 1);
+    public static final Executor PASSWORDS = whileNeeded("ftq-passwords", 1);
 
     private ClientThreads() {}
 
     /** For what may block: up to so many threads, which are there while they have something to do. */
-    static Executor whileNeeded(String name, int most) {
+    public static Executor whileNeeded(String name, int most) {
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
                 most, most, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named(name));
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }
 
-    static EventThread next() {
+    public static EventThread next() {
         return SOCKETS.nextThread();
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Delays the exit of the JVM while clients that were never closed get answers to their commands. It closes none of them, since other
  * shutdown hooks may use them. Thread-safe.
  */
-final class ClientsAtExit {
+public final class ClientsAtExit {
     private static final Set<Dispatcher> OPEN = ConcurrentHashMap.newKeySet();
 
     /** The one thread of all these clients; null until it has run. */
@@ -22,7 +22,7 @@ final class ClientsAtExit {
     private ClientsAtExit() {}
 
     /** Watches a client of {@link ClientThreads} until {@link #remove}, and returns it. */
-    static synchronized Dispatcher add(Dispatcher client) {
+    public static synchronized Dispatcher add(Dispatcher client) {
         OPEN.add(client);
         if (!hooked) {
             hooked = true;

@@ -11,7 +11,7 @@ import org.ftqueue.tls.Secrets;
 import org.ftqueue.tls.Tls;
 
 /** Finds a cluster and credentials in the environment and in the state of ftq, by the rules of the Python client. For one use. */
-final class ClusterDiscovery {
+public final class ClusterDiscovery {
     private static final String CONTEXT = "FTQ_CONTEXT";
 
     private final Map<String, String> variables;
@@ -25,7 +25,7 @@ final class ClusterDiscovery {
      *
      * @throws IllegalStateException if no cluster is chosen, or a variable or file cannot be used
      */
-    static List<NodeAddress> find(Map<String, String> variables) {
+    public static List<NodeAddress> find(Map<String, String> variables) {
         try {
             return new ClusterDiscovery(variables).find();
         } catch (IOException | IllegalArgumentException wrong) {

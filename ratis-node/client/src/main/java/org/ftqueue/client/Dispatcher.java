@@ -33,12 +33,12 @@ import org.ftqueue.wire.NodeFrame;
  * cluster answers it, and ends it when its time is up. Confined to one thread but for {@link #submit},
  * {@link #unnumbered} and {@link #close}.
  */
-final class Dispatcher {
+public final class Dispatcher {
     private static final long TICK_MILLIS = 50;
 
     private static final long KEEP_ALIVE_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-    static final Outcome CLOSED = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
+    public static final Outcome CLOSED = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
     private static final Outcome TOO_MANY_SESSIONS = Outcome.rejected(
             Reason.BUSY,
             "too many sessions of this client have unknown outcomes; it opens at most one new session every "
@@ -83,11 +83,11 @@ final class Dispatcher {
 
     private record Incoming(Operation operation, boolean numbered) {}
 
-    Dispatcher(ClientOptions options) {
+    public Dispatcher(ClientOptions options) {
         this(options, Clock.system(), ClientThreads.next(), Route::of);
     }
 
-    Dispatcher(ClientOptions options, Clock clock, EventThread thread, Route.Maker routes) {
+    public Dispatcher(ClientOptions options, Clock clock, EventThread thread, Route.Maker routes) {
         LibraryVersions.requireOne();
         this.options = options;
         this.clock = clock;
@@ -112,7 +112,7 @@ final class Dispatcher {
     }
 
     /** For use on {@link #thread()} only. */
-    InboxWatches inboxes() {
+    public InboxWatches inboxes() {
         return inboxes;
     }
 
@@ -127,12 +127,12 @@ final class Dispatcher {
     }
 
     /** For use on {@link #thread()} only. */
-    Route route() {
+    public Route route() {
         return route;
     }
 
     /** For use on {@link #thread()} only. */
-    Heartbeats heartbeats() {
+    public Heartbeats heartbeats() {
         return heartbeats;
     }
 
@@ -156,44 +156,44 @@ final class Dispatcher {
                         >= bytes;
     }
 
-    EventThread thread() {
+    public EventThread thread() {
         return thread;
     }
 
-    UnreadFailures unread() {
+    public UnreadFailures unread() {
         return unread;
     }
 
-    Session session() {
+    public Session session() {
         return session;
     }
 
     /** Whether everything ends as it was when the client was closed. For use on {@link #thread()} only. */
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 
-    long nowNanos() {
+    public long nowNanos() {
         return clock.monotonicNanos();
     }
 
-    long timeOfDayMillis() {
+    public long timeOfDayMillis() {
         return clock.timeOfDayMillis();
     }
 
     /** Returns the client's credentials; empty without TLS. */
-    Optional<Tls> tls() {
+    public Optional<Tls> tls() {
         return options.nodes().get(0).tls();
     }
 
-    long deadlineNanos() {
+    public long deadlineNanos() {
         return clock.monotonicNanos() + options.deadline().toNanos();
     }
 
     // ---- operations
 
     /** Sends an encoded command as the next request of the session. Any thread. */
-    CompletableFuture<Answer> submit(Machine machine, byte[] bytes) {
+    public CompletableFuture<Answer> submit(Machine machine, byte[] bytes) {
         return submit(machine, bytes, Session.ANY_CLUSTER);
     }
 
@@ -252,7 +252,7 @@ final class Dispatcher {
     }
 
     /** Sends it without a number. Any thread. */
-    void unnumbered(Operation operation) {
+    public void unnumbered(Operation operation) {
         admit(new Incoming(operation, false));
     }
 
@@ -331,7 +331,7 @@ final class Dispatcher {
     }
 
     /** Opens the session unless that was done. Own thread. */
-    void openSession(Consumer<Answer> opened) {
+    public void openSession(Consumer<Answer> opened) {
         if (session.id().isPresent()) {
             Outcome before = new Outcome.Applied(session.id().get().opened(), new byte[0]);
             opened.accept(new Answer(Optional.empty(), before));
@@ -571,12 +571,12 @@ final class Dispatcher {
     }
 
     /** Ends everything that is not answered. Any thread. */
-    void close() {
+    public void close() {
         thread.execute(this::closeNow);
     }
 
     /** Ends every later operation at once, and closes when the earlier commands have ended. Blocks as {@link LastAnswers#await}. */
-    void closeWhenAnswered() {
+    public void closeWhenAnswered() {
         LastAnswers.await(thread, "the client was closed", this::lastCommands, this::closeNow);
     }
 

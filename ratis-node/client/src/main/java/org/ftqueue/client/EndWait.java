@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * same connection, so an end is either in the answer or announced later. It reads again only when it is woken, when a check fails, and at
  * its timeout. A sequencer group announces nothing, and is polled. Confined to the client's thread but for the static methods.
  */
-final class EndWait {
+public final class EndWait {
     /** Between two checks, and so the timeout of one. */
     private static final long CHECK_MILLIS = 1_000;
 
@@ -70,7 +70,7 @@ final class EndWait {
     }
 
     /** Waits for an item. Cancelling the future ends the wait. */
-    static CompletableFuture<Answer> ofItem(Dispatcher dispatcher, Query.Status query, Duration wait) {
+    public static CompletableFuture<Answer> ofItem(Dispatcher dispatcher, Query.Status query, Duration wait) {
         return new EndWait(dispatcher, query, wait, reply -> {
                     ItemState state = JobOps.STATUS.decodeReply(reply).state();
                     return state == ItemState.DONE || state == ItemState.DEAD;
@@ -79,7 +79,7 @@ final class EndWait {
     }
 
     /** Waits for a batch; {@code meanwhile} gets each state that does not end the wait. Cancelling the future ends the wait. */
-    static CompletableFuture<Answer> ofBatch(
+    public static CompletableFuture<Answer> ofBatch(
             Dispatcher dispatcher, Label name, Duration wait, Consumer<BatchInfo> meanwhile) {
         return new EndWait(dispatcher, new Query.ShowBatch(name), wait, reply -> {
                     BatchInfo batch = JobOps.SHOW_BATCH.decodeReply(reply);
@@ -93,7 +93,7 @@ final class EndWait {
     }
 
     /** Returns the decoded reply of a wait, which ends if the caller cancels or completes that future. */
-    static <R> CompletableFuture<R> decoded(CompletableFuture<Answer> wait, Op<?, R> op) {
+    public static <R> CompletableFuture<R> decoded(CompletableFuture<Answer> wait, Op<?, R> op) {
         CompletableFuture<R> value =
                 wait.thenApply(answer -> op.decodeReply(Answers.applied(answer).reply()));
         var unused = value.whenComplete((reply, failure) -> wait.cancel(false));

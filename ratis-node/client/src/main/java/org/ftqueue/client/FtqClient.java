@@ -78,11 +78,13 @@ public final class FtqClient implements AutoCloseable {
     private final WorkLoop.Maker loops;
     private final OpenWorkers workers = new OpenWorkers();
 
-    FtqClient(Dispatcher dispatcher) {
+    /** @hidden */
+    public FtqClient(Dispatcher dispatcher) {
         this(dispatcher, RunningWorkers::make);
     }
 
-    FtqClient(Dispatcher dispatcher, WorkLoop.Maker loops) {
+    /** @hidden */
+    public FtqClient(Dispatcher dispatcher, WorkLoop.Maker loops) {
         this.dispatcher = dispatcher;
         this.requests = new Requests(dispatcher);
         this.loops = loops;
@@ -208,7 +210,8 @@ public final class FtqClient implements AutoCloseable {
         return result;
     }
 
-    CompletableFuture<Answer> unnumbered(LongFunction<ClientFrame> frame) {
+    /** @hidden */
+    public CompletableFuture<Answer> unnumbered(LongFunction<ClientFrame> frame) {
         Operation operation = new Operation(frame, dispatcher.deadlineNanos());
         dispatcher.unnumbered(operation);
         return operation.future();
@@ -377,7 +380,8 @@ public final class FtqClient implements AutoCloseable {
         return new Worker(newLoop(options, handler, listener));
     }
 
-    WorkLoop newLoop(WorkOptions options, WorkHandler handler, WorkListener listener) {
+    /** @hidden */
+    public WorkLoop newLoop(WorkOptions options, WorkHandler handler, WorkListener listener) {
         return workers.add(loops.make(requests, options, handler, listener));
     }
 
@@ -597,7 +601,8 @@ public final class FtqClient implements AutoCloseable {
         return new ClassicQueue(this);
     }
 
-    Dispatcher dispatcher() {
+    /** @hidden */
+    public Dispatcher dispatcher() {
         return dispatcher;
     }
 }

@@ -19,7 +19,7 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.wire.queue.ItemOps;
 
 /** Sends the requests of one operation on a whole group, each after the answer to the one before, and adds up their counts. Used once. */
-final class GroupSteps {
+public final class GroupSteps {
 
     private final FtqClient client;
     private final WatchedFuture<Long> total;
@@ -27,13 +27,13 @@ final class GroupSteps {
     /** Only the callback of the one request in flight changes it. */
     private long count;
 
-    GroupSteps(FtqClient client) {
+    public GroupSteps(FtqClient client) {
         this.client = client;
         this.total = WatchedFuture.ofValue(client.dispatcher().unread());
     }
 
     /** Runs a purge or a move; {@code send} makes the request for a {@link GroupStep#end}. */
-    CompletableFuture<Long> repeat(LongFunction<CompletableFuture<GroupStep>> send) {
+    public CompletableFuture<Long> repeat(LongFunction<CompletableFuture<GroupStep>> send) {
         step(send, GroupStep.FIRST);
         return total;
     }
@@ -50,7 +50,7 @@ final class GroupSteps {
     }
 
     /** Retries a group's dead letters: those of the queue, or if it has none, those that it holds for other queues. */
-    CompletableFuture<Long> retry(QueueRef queue, Label group) {
+    public CompletableFuture<Long> retry(QueueRef queue, Label group) {
         ItemFilter ofGroup = ItemFilter.ALL.inGroup(group);
         retryPage(listing(queue, ofGroup.in(ItemState.DEAD)), () -> {
             if (count == 0) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.QueueCommand;
 
 /** One call of a handler. It can be interrupted, and nothing that its thread does afterwards. */
-final class HandlerCall implements Runnable {
+public final class HandlerCall implements Runnable {
     private static final ThreadLocal<WorkItem> HANDLED = new ThreadLocal<>();
 
     private final WorkHandler handler;
@@ -25,7 +25,7 @@ final class HandlerCall implements Runnable {
     }
 
     /** Returns the item whose handler runs on this thread. */
-    static Optional<WorkItem> currentItem() {
+    public static Optional<WorkItem> currentItem() {
         return Optional.ofNullable(HANDLED.get());
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * waits for its turn, and a session executes its commands in order. So from the first extension that would have to wait, extensions have a
  * second connection and session. Python's {@code _heartbeats.py} is the same. Confined to the client's thread.
  */
-final class Heartbeats {
+public final class Heartbeats {
     /** A node lets no smaller request wait for a turn. */
     static final int BULK_BYTES = 32 << 10;
 
@@ -34,7 +34,7 @@ final class Heartbeats {
     }
 
     /** Extends a lease of this {@link Session#cluster}. {@code answered} gets up to two answers, each in a task of the client's thread. */
-    void send(Extend extension, int cluster, Consumer<Answer> answered) {
+    public void send(Extend extension, int cluster, Consumer<Answer> answered) {
         Dispatcher beside = secondFor(cluster);
         // The cluster may have no space for another connection or session.
         boolean onMain = beside == null || !beside.isServed();
@@ -71,7 +71,7 @@ final class Heartbeats {
     }
 
     /** Closes the second session and its connection, if there is one. A later extension can open another. */
-    CompletableFuture<Void> close() {
+    public CompletableFuture<Void> close() {
         Dispatcher closing = second;
         second = null;
         if (closing == null) {

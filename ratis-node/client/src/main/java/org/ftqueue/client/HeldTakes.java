@@ -22,7 +22,7 @@ import org.ftqueue.wire.queue.QueueOps;
  * their own, since a number that waits would hold up the worker's acknowledgements. Once a take is left there it may be executed at any
  * time, so whatever else ends the wait {@linkplain #send sends} it under the same number. Confined to the client's thread.
  */
-final class HeldTakes {
+public final class HeldTakes {
     /** After a session was refused or has ended. Workers take without one meanwhile. */
     private static final long REOPEN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -43,7 +43,7 @@ final class HeldTakes {
     private Runnable forget = () -> {};
 
     /** Creates them without a session. {@code awaited} gets each request whose answer should precede {@link #end}. */
-    HeldTakes(Requests client, Consumer<CompletableFuture<Void>> awaited) {
+    public HeldTakes(Requests client, Consumer<CompletableFuture<Void>> awaited) {
         this.client = client;
         this.dispatcher = client.dispatcher();
         this.awaited = awaited;
@@ -51,7 +51,7 @@ final class HeldTakes {
     }
 
     /** Returns whether a take was left with a node, and its outcome is not known yet. */
-    boolean isOutstanding() {
+    public boolean isOutstanding() {
         return outstanding;
     }
 
@@ -92,14 +92,14 @@ final class HeldTakes {
     }
 
     /** Ends a session whose last number may or may not be used. */
-    void askedFor() {
+    public void askedFor() {
         if (outstanding) {
             close();
         }
     }
 
     /** Closes the session without waiting, also one that is still being opened. */
-    void end() {
+    public void end() {
         over = true;
         close();
     }
@@ -114,7 +114,7 @@ final class HeldTakes {
     }
 
     /** In a later cluster, the same id can be another client's. */
-    boolean hasSession() {
+    public boolean hasSession() {
         return !session.equals(SessionId.NONE)
                 && cluster == dispatcher.session().cluster();
     }

@@ -12,7 +12,7 @@ import org.ftqueue.env.EventThread;
  * Hands the messages of one login to its listener, one at a time and each once. A listener that is slow is not sent more
  * than {@link #MAX_WAITING_BYTES}. Confined to the client's thread; the listener runs on its executor.
  */
-final class InboxFeed {
+public final class InboxFeed {
     static final long MAX_WAITING_BYTES = 1 << 20;
 
     /** What a message costs beside its text. */
@@ -33,7 +33,7 @@ final class InboxFeed {
     private Reason ended;
 
     /** Where the messages come from. */
-    interface Upstream {
+    public interface Upstream {
         /** No more for now. */
         void stop();
 
@@ -45,7 +45,7 @@ final class InboxFeed {
     }
 
     /** @param afterId what this process was shown before; it is not shown again */
-    InboxFeed(EventThread thread, InboxListener listener, Executor executor, long afterId, Upstream upstream) {
+    public InboxFeed(EventThread thread, InboxListener listener, Executor executor, long afterId, Upstream upstream) {
         this.thread = thread;
         this.listener = listener;
         this.executor = executor;
@@ -54,11 +54,11 @@ final class InboxFeed {
     }
 
     /** Messages with higher ids are wanted. */
-    long receivedThrough() {
+    public long receivedThrough() {
         return receivedThrough;
     }
 
-    void message(InboxPage.Message message) {
+    public void message(InboxPage.Message message) {
         if (closed || message.id() <= receivedThrough) {
             // After a reconnect, or from a node that has not applied the acknowledgement.
             return;
@@ -74,7 +74,7 @@ final class InboxFeed {
     }
 
     /** Tells the listener something that is no message, before the messages that wait. */
-    void notice(Consumer<InboxListener> notice) {
+    public void notice(Consumer<InboxListener> notice) {
         if (!closed) {
             notices.add(notice);
             handOver();
@@ -82,7 +82,7 @@ final class InboxFeed {
     }
 
     /** Nothing is handed over any more but this. */
-    void end(Reason why) {
+    public void end(Reason why) {
         closed = true;
         waiting.clear();
         notices.clear();
@@ -91,7 +91,7 @@ final class InboxFeed {
     }
 
     /** Runs this when the listener has returned from what it has at the moment, and that is handled; now, if it has nothing. */
-    void whenReturned(Runnable next) {
+    public void whenReturned(Runnable next) {
         if (handing) {
             whenReturned.add(next);
         } else {

@@ -16,7 +16,7 @@ import org.ftqueue.wire.NodeFrame;
  * The inboxes that a client watches, through every change of its connection: on each new one they are watched again from
  * where they were. Confined to the client's thread.
  */
-final class InboxWatches {
+public final class InboxWatches {
     private static final long RETRY_MILLIS = 1_000;
 
     private final Route route;
@@ -27,7 +27,7 @@ final class InboxWatches {
     private final Outage outage;
 
     /** Who watches. */
-    interface Watcher {
+    public interface Watcher {
         /** The watch to send now. */
         ClientFrame.Watch watch(long correlation);
 
@@ -59,13 +59,13 @@ final class InboxWatches {
         unsent.forEach(notice);
     }
 
-    void add(Watcher watcher) {
+    public void add(Watcher watcher) {
         unsent.add(watcher);
         send();
     }
 
     /** Nothing comes for it any more. */
-    void remove(Watcher watcher) {
+    public void remove(Watcher watcher) {
         unsent.remove(watcher);
         sent.entrySet().removeIf(each -> {
             boolean removed = each.getValue() == watcher;

@@ -24,7 +24,7 @@ import org.ftqueue.env.EventThread;
  * <p>The node's word can get lost with the node. So the wait is checked with the node, which adds nothing to the log, and the command
  * is sent again only if the node advises that or does not answer. Confined to the client's thread.
  */
-final class ItemWait {
+public final class ItemWait {
     /** Between two checks, and so the timeout of one. */
     private static final long CHECK_MILLIS = 1_000;
 
@@ -56,7 +56,7 @@ final class ItemWait {
      * @param command takes items, and is refused with {@link Reason#QUEUE_EMPTY} if there are none
      * @param queues  from which it takes them
      */
-    ItemWait(Requests client, QueueCommand command, List<QueueRef> queues, Duration wait, long nowNanos) {
+    public ItemWait(Requests client, QueueCommand command, List<QueueRef> queues, Duration wait, long nowNanos) {
         this.client = client;
         this.dispatcher = client.dispatcher();
         this.command = command;
@@ -64,17 +64,17 @@ final class ItemWait {
         this.untilNanos = nowNanos + wait.toNanos();
     }
 
-    List<QueueRef> queues() {
+    public List<QueueRef> queues() {
         return queues;
     }
 
     /** Sets what gets the hint whenever the wait goes on at a stalled queue. */
-    void whenStalled(Consumer<String> listener) {
+    public void whenStalled(Consumer<String> listener) {
         stalled = listener;
     }
 
     /** Lets the node hold the take during the wait. */
-    void holdWith(HeldTakes takes) {
+    public void holdWith(HeldTakes takes) {
         holds = Optional.of(takes);
     }
 
@@ -82,7 +82,7 @@ final class ItemWait {
      * As {@link #start}, but begins by waiting, since a take has emptied a queue at this position. The node answers at once if one has
      * items. Only a node that holds takes also reports a stalled queue, so at others the first attempt stays.
      */
-    CompletableFuture<Answer> startAfter(Position emptied) {
+    public CompletableFuture<Answer> startAfter(Position emptied) {
         if (!dispatcher.route().holdsTakes()) {
             return start();
         }
@@ -91,19 +91,19 @@ final class ItemWait {
         return result;
     }
 
-    CompletableFuture<Answer> start() {
+    public CompletableFuture<Answer> start() {
         attempt();
         return result;
     }
 
     /** As {@link #start}, but waits only while a queue has ready items that it does not deliver yet. */
-    CompletableFuture<Answer> startWhileThrottled() {
+    public CompletableFuture<Answer> startWhileThrottled() {
         onlyWhileThrottled = true;
         return start();
     }
 
     /** Waits no longer. If an attempt is under way, it still decides. */
-    void cancel() {
+    public void cancel() {
         untilNanos = dispatcher.nowNanos();
         last.ifPresent(answer -> {
             round++;
@@ -221,14 +221,14 @@ final class ItemWait {
     }
 
     /** Returns whether a take got nothing because of a rate, a limit on leased items, or a search that goes on. */
-    static boolean isThrottled(Outcome outcome) {
+    public static boolean isThrottled(Outcome outcome) {
         return outcome instanceof Outcome.Rejected rejected
                 && rejected.detail().orElse(null) instanceof Obstacle obstacle
                 && obstacle.throttles();
     }
 
     /** Returns whether a take got nothing because a chunk is missing. */
-    static boolean isStalled(Outcome outcome) {
+    public static boolean isStalled(Outcome outcome) {
         return outcome instanceof Outcome.Rejected rejected && rejected.detail().equals(Optional.of(Obstacle.STALLED));
     }
 

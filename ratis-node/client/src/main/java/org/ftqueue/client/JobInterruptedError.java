@@ -8,7 +8,8 @@ package org.ftqueue.client;
 public final class JobInterruptedError extends Error {
     private static final long serialVersionUID = 1L;
 
-    JobInterruptedError(String why) {
+    /** @hidden */
+    public JobInterruptedError(String why) {
         super(why, null, false, false);
     }
 }

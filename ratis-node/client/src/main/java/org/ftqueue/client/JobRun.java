@@ -71,7 +71,7 @@ public final class JobRun {
         }
     }
 
-    JobRun(WorkItem item, Requests client, Checkpoints delivered) {
+    public JobRun(WorkItem item, Requests client, Checkpoints delivered) {
         this.item = item;
         this.states = new JobStates(client);
         this.steps = new JobSteps(item, output, delivered);
@@ -88,11 +88,11 @@ public final class JobRun {
         return states;
     }
 
-    PendingOutput output() {
+    public PendingOutput output() {
         return output;
     }
 
-    JobSteps steps() {
+    public JobSteps steps() {
         return steps;
     }
 
@@ -135,7 +135,7 @@ public final class JobRun {
         keepsJob = true;
     }
 
-    boolean isKept() {
+    public boolean isKept() {
         return keepsJob;
     }
 
@@ -144,7 +144,7 @@ public final class JobRun {
     }
 
     /** Forgets the output that a crash would lose, so that the handler can be called again, under this policy. */
-    synchronized void restart(RunPolicy next) {
+    public synchronized void restart(RunPolicy next) {
         policy = next;
         keptParts.clear();
         calls.forgetWith(() -> {});
@@ -162,7 +162,7 @@ public final class JobRun {
                         .orElse("");
     }
 
-    void setPolicy(RunPolicy next) {
+    public void setPolicy(RunPolicy next) {
         policy = next;
     }
 
@@ -170,7 +170,7 @@ public final class JobRun {
         interrupted = true;
     }
 
-    boolean wasInterrupted() {
+    public boolean wasInterrupted() {
         return interrupted;
     }
 
@@ -227,13 +227,13 @@ public final class JobRun {
     }
 
     /** As {@link #pushInOnce}, also from inside a further transaction. */
-    boolean writeRow(QueueCommand command) {
+    public boolean writeRow(QueueCommand command) {
         Part part = open;
         return part != null && output.isRecording(output.scope()) && part.write(command);
     }
 
     /** Throws {@link IllegalStateException} if the command pushes, and this thread runs the function of a once. */
-    static void refusePushInOnce(QueueCommand command) {
+    public static void refusePushInOnce(QueueCommand command) {
         if (WRITING.get() != null
                 && QueueOps.steps(command).stream()
                         .map(QueueOps::unwrapped)
@@ -337,7 +337,7 @@ public final class JobRun {
         }
     }
 
-    boolean bypassesGate() {
+    public boolean bypassesGate() {
         Part part = open;
         return part != null && !part.gated && output.isRecording(output.scope());
     }

@@ -22,9 +22,9 @@ import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /** The checkpoints and steps of one run, on the threads of its handler. Thread-safe. */
-final class JobSteps {
+public final class JobSteps {
     /** The worker's side. Its methods are for any thread and do not block; its futures complete also if the run has {@link JobRun#end ended}. */
-    interface Holder {
+    public interface Holder {
         /** Sends a checkpoint until it is stored or the run ends. One at a time. */
         CompletableFuture<Void> save(Save save);
 
@@ -71,7 +71,7 @@ final class JobSteps {
         holder = worker;
     }
 
-    Holder holder() {
+    public Holder holder() {
         return Objects.requireNonNull(holder);
     }
 
@@ -81,7 +81,7 @@ final class JobSteps {
         checkpointNames.clear();
     }
 
-    Checkpoints stored() {
+    public Checkpoints stored() {
         synchronized (stored) {
             return new Checkpoints(stored);
         }
@@ -94,7 +94,7 @@ final class JobSteps {
         }
     }
 
-    void checkpoint(String name, @Nullable String json) {
+    public void checkpoint(String name, @Nullable String json) {
         checkpoint(Map.of(name, Objects.requireNonNullElse(json, "null")));
     }
 
@@ -113,7 +113,7 @@ final class JobSteps {
         stopIf(jsonByName.keySet().stream().anyMatch(item.run().policy()::stopsAfter));
     }
 
-    String step(String name, Callable<@Nullable String> work) throws Exception {
+    public String step(String name, Callable<@Nullable String> work) throws Exception {
         requireAllowed(name, output.ownScope());
         if (checkpointNames.contains(name) || !stepNames.add(name)) {
             throw usedTwice(name);

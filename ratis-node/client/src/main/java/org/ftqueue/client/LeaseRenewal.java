@@ -7,7 +7,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.env.EventThread;
 
 /** Says again and again that a user is still there, until it is stopped. Confined to the client's thread. */
-final class LeaseRenewal {
+public final class LeaseRenewal {
     /** A third of the lease, so that a failed attempt or two end no login. */
     static final long EVERY_MILLIS = 10_000;
 
@@ -21,17 +21,17 @@ final class LeaseRenewal {
      * @param renew    sends one renewal
      * @param answered gets the outcome of each
      */
-    LeaseRenewal(EventThread thread, Supplier<CompletableFuture<Answer>> renew, Consumer<Outcome> answered) {
+    public LeaseRenewal(EventThread thread, Supplier<CompletableFuture<Answer>> renew, Consumer<Outcome> answered) {
         this.thread = thread;
         this.renew = renew;
         this.answered = answered;
     }
 
-    void start() {
+    public void start() {
         thread.schedule(EVERY_MILLIS, this::due);
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 

@@ -11,7 +11,7 @@ import org.ftqueue.wire.GroupHoldText;
 import org.ftqueue.wire.OneLine;
 
 /** For a program that does not listen: what went wrong is in its log all the same. */
-final class LoggedWork implements WorkListener {
+public final class LoggedWork implements WorkListener {
     private static final ClientLog LOG = new ClientLog("org.ftqueue.client.Worker");
 
     @Override
@@ -165,7 +165,7 @@ final class LoggedWork implements WorkListener {
     }
 
     /** Logs a failure after which the item may be retried or a dead letter. */
-    static void unheard(WorkItem item, Throwable why) {
+    public static void unheard(WorkItem item, Throwable why) {
         LOG.log(Level.WARNING, name(item) + " failed", why);
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * holds, also of one that only waits. So the suspect starts when no worker of the process holds or awaits another job. Python's
  * {@code _lone_runs.py} is the same. Confined to the client's thread, but for {@link #isAlone} and the methods of the member.
  */
-final class LoneRuns implements ProcessTurns.Member {
+public final class LoneRuns implements ProcessTurns.Member {
     private static final int MOST_REMEMBERED = 10_000;
 
     private final WorkLoop loop;
@@ -91,7 +91,7 @@ final class LoneRuns implements ProcessTurns.Member {
     }
 
     /** Returns whether no other job has been beside this one since its start. Any thread. */
-    boolean isAlone(WorkItem item) {
+    public boolean isAlone(WorkItem item) {
         return item.equals(alone);
     }
 

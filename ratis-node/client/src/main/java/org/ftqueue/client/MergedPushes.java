@@ -9,7 +9,7 @@ import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Fits the commands of a handler into one transaction. Thread-safe. */
-final class MergedPushes {
+public final class MergedPushes {
     /** So many commands fit a short transaction beside a checkpoint and a further one. */
     static final int MOST_UNMERGED = Transaction.MAX_OPERATIONS - 2;
 
@@ -23,7 +23,7 @@ final class MergedPushes {
     }
 
     /** Returns the commands, with neighbouring pushes of the same queue and options merged if they are many. That saves bytes. */
-    static List<QueueCommand> of(List<QueueCommand> commands) {
+    public static List<QueueCommand> of(List<QueueCommand> commands) {
         if (commands.size() <= MOST_UNMERGED) {
             return commands;
         }

@@ -74,8 +74,12 @@ public record NodeAddress(
         return new NodeAddress(protocol, host, port, tls, id, relay);
     }
 
-    /** The same, reached through whichever node answers at the entry. */
-    NodeAddress through(NodeAddress entry, Optional<NodeId> node) {
+    /**
+     * The same, reached through whichever node answers at the entry.
+     *
+     * @hidden
+     */
+    public NodeAddress through(NodeAddress entry, Optional<NodeId> node) {
         Relay way = new Relay(new HostAndPort(entry.host, entry.port), node);
         return new NodeAddress(protocol, host, port, tls, clusterId, Optional.of(way));
     }

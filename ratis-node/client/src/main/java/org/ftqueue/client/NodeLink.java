@@ -28,12 +28,12 @@ import org.ftqueue.wire.level.CommandLevels;
  * level of the node's version. An address with a {@link NodeAddress.Relay} is reached
  * through another node, of which the listener hears no frame. Confined to one thread.
  */
-final class NodeLink implements Connection.Handler {
+public final class NodeLink implements Connection.Handler {
     private static final int CONNECT_MILLIS = 1_000;
     private static final long RELAY_CORRELATION = 1;
 
     /** What happens on the link; on its thread. */
-    interface Listener {
+    public interface Listener {
         /** The node sent something other than its first welcome. */
         void frame(NodeFrame frame);
 
@@ -83,7 +83,8 @@ final class NodeLink implements Connection.Handler {
         this.whyDown = "cannot connect to " + address;
     }
 
-    static NodeLink connect(Sockets sockets, EventThread thread, NodeAddress address, String name, Listener listener) {
+    public static NodeLink connect(
+            Sockets sockets, EventThread thread, NodeAddress address, String name, Listener listener) {
         NodeLink link = new NodeLink(sockets, thread, address, name, listener);
         link.connect();
         return link;
@@ -125,12 +126,12 @@ final class NodeLink implements Connection.Handler {
         listener = next;
     }
 
-    NodeAddress address() {
+    public NodeAddress address() {
         return address;
     }
 
     /** Returns the certificate of the peer; empty before the handshake, and without TLS. */
-    Optional<X509Certificate> certificate() {
+    public Optional<X509Certificate> certificate() {
         return connection == null ? Optional.empty() : connection.certificate();
     }
 
@@ -140,7 +141,7 @@ final class NodeLink implements Connection.Handler {
     }
 
     /** Collects a frame; {@link #flush} sends what was collected. */
-    void send(ClientFrame frame) {
+    public void send(ClientFrame frame) {
         if (frame instanceof ClientFrame.Submit submit
                 && !submit.envelope().isAcknowledgement()
                 && CommandLevels.of(submit.envelope()) > levels.node().number()) {
@@ -164,7 +165,7 @@ final class NodeLink implements Connection.Handler {
         });
     }
 
-    void flush() {
+    public void flush() {
         if (out.length() > 0 && connection != null && !down) {
             connection.send(out.array(), 0, out.length());
         }
@@ -172,7 +173,7 @@ final class NodeLink implements Connection.Handler {
     }
 
     /** Whether the node belongs to the cluster that its address names; closes the link if that is not certain. */
-    boolean requireCluster(NodeFrame.Welcome welcome) {
+    public boolean requireCluster(NodeFrame.Welcome welcome) {
         ClusterCheck.mismatch(address, welcome, address.clusterId()).ifPresent(this::drop);
         return !down;
     }
@@ -181,7 +182,7 @@ final class NodeLink implements Connection.Handler {
      * Returns whether the node has the id that its certificate says; closes the link if not. Only nodes check it, since they believe
      * members and no others.
      */
-    boolean requireCertifiedId(NodeFrame.Welcome welcome) {
+    public boolean requireCertifiedId(NodeFrame.Welcome welcome) {
         Caller certified = connection.caller();
         boolean asNode = secured().tls().filter(Tls::isNode).isPresent();
         if (asNode
@@ -194,7 +195,7 @@ final class NodeLink implements Connection.Handler {
     }
 
     /** Closes it; {@link Listener#down} follows at once. */
-    void drop(String why) {
+    public void drop(String why) {
         whyDown = why;
         closed();
     }
@@ -233,7 +234,7 @@ final class NodeLink implements Connection.Handler {
     }
 
     /** Whether the node would refuse the same again. */
-    boolean denied() {
+    public boolean denied() {
         return denied;
     }
 

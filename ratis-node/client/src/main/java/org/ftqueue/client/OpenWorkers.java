@@ -14,20 +14,20 @@ import org.ftqueue.env.EventThread;
  * The workers of one client that have not ended. If the client were closed under a held take, its own last push would lease a job to a
  * worker that can no longer give it back. Thread-safe.
  */
-final class OpenWorkers {
+public final class OpenWorkers {
     private static final long MOST_MILLIS = 5_000;
 
     private final Set<WorkLoop> loops = ConcurrentHashMap.newKeySet();
 
     /** Keeps the loop until it is over, and returns it. */
-    WorkLoop add(WorkLoop loop) {
+    public WorkLoop add(WorkLoop loop) {
         loops.add(loop);
         var unused = loop.over().thenRun(() -> loops.remove(loop));
         return loop;
     }
 
     /** Ends those that leave takes with a node, and blocks for up to 5 s until they are over; not on the client's thread. */
-    void endBeforeClose(EventThread thread) {
+    public void endBeforeClose(EventThread thread) {
         if (loops.isEmpty() || thread.isCurrent()) {
             return;
         }

@@ -14,7 +14,7 @@ import org.ftqueue.wire.ClientFrame;
  * <p>An attempt ends in one of four ways: {@link #answered}; {@link #lost}, so that it may have happened; {@link #refused} for the
  * moment; {@link #turnedAway} for good, which frees its number. After the second and third it is sent again, until its time is up.
  */
-final class Operation {
+public final class Operation {
     private final CompletableFuture<Answer> future;
     private final int commandBytes;
     private final LongFunction<ClientFrame> frame;
@@ -35,7 +35,7 @@ final class Operation {
     private Optional<Outcome> lastRefusal = Optional.empty();
 
     /** One without a number. */
-    Operation(LongFunction<ClientFrame> frame, long deadlineNanos) {
+    public Operation(LongFunction<ClientFrame> frame, long deadlineNanos) {
         this(0, frame, deadlineNanos);
     }
 
@@ -75,7 +75,7 @@ final class Operation {
         return read;
     }
 
-    CompletableFuture<Answer> future() {
+    public CompletableFuture<Answer> future() {
         return future;
     }
 

@@ -14,7 +14,7 @@ import org.ftqueue.api.QueueCommand;
 import org.jspecify.annotations.Nullable;
 
 /** What a handler has added and the cluster does not have yet, and the step that owns each command. Thread-safe, by its own monitor. */
-final class PendingOutput {
+public final class PendingOutput {
     private final Scope wholeRun = new Scope(null);
     private final List<Entry> entries = new ArrayList<>();
 
@@ -68,7 +68,7 @@ final class PendingOutput {
     record Mark(Optional<byte[]> result, Scope scope, Thread thread) {}
 
     /** A command that fits the request which will carry it. */
-    static final class Booking {
+    public static final class Booking {
         private final QueueCommand command;
         private final Scope scope;
 
@@ -91,12 +91,12 @@ final class PendingOutput {
         closed = true;
     }
 
-    synchronized boolean isClosed() {
+    public synchronized boolean isClosed() {
         return closed;
     }
 
     /** Counts a command until it is added or dropped. Throws {@link IllegalArgumentException} if its request could not carry it. */
-    synchronized Booking book(QueueCommand command) {
+    public synchronized Booking book(QueueCommand command) {
         Scope scope = scope();
         RequestSize size = sizeOf(scope).plus(command);
         size.requireFits(
@@ -107,7 +107,7 @@ final class PendingOutput {
         return booking;
     }
 
-    synchronized void add(Booking booking) {
+    public synchronized void add(Booking booking) {
         booked.remove(booking);
         Entry entry = new Entry(added++, booking.command, scope(), Thread.currentThread());
         entries.add(entry);
@@ -126,14 +126,14 @@ final class PendingOutput {
         sizes.clear();
     }
 
-    synchronized void drop(Booking booking) {
+    public synchronized void drop(Booking booking) {
         if (booked.remove(booking)) {
             sizes.clear();
         }
     }
 
     /** Throws {@link IllegalArgumentException} if the acknowledgement could not carry a result of so many bytes. */
-    synchronized void requireSpaceForResult(int bytes) {
+    public synchronized void requireSpaceForResult(int bytes) {
         sizeOf(wholeRun).requireFits(bytes);
     }
 
@@ -152,19 +152,19 @@ final class PendingOutput {
         return size;
     }
 
-    synchronized void setResult(byte[] bytes) {
+    public synchronized void setResult(byte[] bytes) {
         requireNoStep();
         result = Optional.of(bytes);
     }
 
-    synchronized void requireNoStep() {
+    public synchronized void requireNoStep() {
         if (!scope().equals(wholeRun)) {
             throw new IllegalStateException(
                     "a run that skips this step would lose the result; return the value, and set the result after the step");
         }
     }
 
-    synchronized Optional<byte[]> result() {
+    public synchronized Optional<byte[]> result() {
         return result;
     }
 
@@ -176,7 +176,7 @@ final class PendingOutput {
         return entries.stream().filter(which).map(Entry::command).toList();
     }
 
-    List<QueueCommand> commands() {
+    public List<QueueCommand> commands() {
         return commands(entry -> true);
     }
 

@@ -12,9 +12,9 @@ import org.ftqueue.api.RequestId;
  * Sends a command until it is known what became of it. To be used for commands about leases only: where the cluster cannot tell
  * any more, the command is sent anew, and a lease is used once. Confined to the client's thread.
  */
-final class PersistentRequest {
+public final class PersistentRequest {
     /** After an attempt that took the client's deadline, or that was refused at once. */
-    static final long PAUSE_MILLIS = 200;
+    public static final long PAUSE_MILLIS = 200;
 
     private final Requests client;
     private final QueueCommand command;
@@ -24,7 +24,7 @@ final class PersistentRequest {
     private boolean repeatable = true;
 
     /** @param trouble hears after each attempt why there is no outcome yet; empty if there is one */
-    PersistentRequest(Requests client, QueueCommand command, int cluster, Consumer<Optional<String>> trouble) {
+    public PersistentRequest(Requests client, QueueCommand command, int cluster, Consumer<Optional<String>> trouble) {
         this.client = client;
         this.command = command;
         this.cluster = cluster;
@@ -32,26 +32,26 @@ final class PersistentRequest {
     }
 
     /** Applied or rejected for good; anything else only if the client was closed. */
-    CompletableFuture<Outcome> send() {
+    public CompletableFuture<Outcome> send() {
         submit();
         return outcome;
     }
 
     /** The same for an acknowledgement whose first attempt may wait for the next log entry. */
-    CompletableFuture<Outcome> sendLazily() {
+    public CompletableFuture<Outcome> sendLazily() {
         client.submitLazily(command, cluster)
                 .thenAcceptAsync(this::answered, client.dispatcher().thread());
         return outcome;
     }
 
     /** The same for a command that does not use up its lease. The outcome is also unknown where the cluster cannot tell any more. */
-    CompletableFuture<Outcome> sendAtMostOnce() {
+    public CompletableFuture<Outcome> sendAtMostOnce() {
         repeatable = false;
         return send();
     }
 
     /** The same for a command that was sent before, and had this answer. */
-    CompletableFuture<Outcome> goOn(Answer answer) {
+    public CompletableFuture<Outcome> goOn(Answer answer) {
         answered(answer);
         return outcome;
     }

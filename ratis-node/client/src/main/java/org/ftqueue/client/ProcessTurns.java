@@ -11,7 +11,7 @@ import org.ftqueue.api.QueuedItem;
  * The workers whose jobs run in one process, and the one job that may have this process to itself. Each worker takes part through its
  * {@link LoneRuns}. Thread-safe; it calls nothing that blocks.
  */
-final class ProcessTurns {
+public final class ProcessTurns {
     /** For the handlers that run in this JVM. */
     static final ProcessTurns OF_THIS_JVM = ofAWorkersProcess();
 
@@ -55,7 +55,7 @@ final class ProcessTurns {
     }
 
     /** Returns turns that no job needs. */
-    static ProcessTurns none() {
+    public static ProcessTurns none() {
         return new ProcessTurns(item -> 0);
     }
 

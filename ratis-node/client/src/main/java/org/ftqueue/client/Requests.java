@@ -13,14 +13,14 @@ import org.ftqueue.wire.queue.OpIndex;
  * Sends single requests. Workers and waits use it in place of the client, which depends on them. Thread-safe; its futures complete on the
  * client's thread, and never exceptionally.
  */
-record Requests(Dispatcher dispatcher) {
+public record Requests(Dispatcher dispatcher) {
     /** Executes a command as the next request of the session. */
-    CompletableFuture<Answer> submit(QueueCommand command) {
+    public CompletableFuture<Answer> submit(QueueCommand command) {
         return dispatcher.submit(Machine.QUEUE, OpIndex.encode(command));
     }
 
     /** Sends a command with a lease of this {@link Session#cluster}. In a later cluster, the lease is lost. */
-    CompletableFuture<Answer> submit(QueueCommand command, int cluster) {
+    public CompletableFuture<Answer> submit(QueueCommand command, int cluster) {
         return dispatcher.submit(Machine.QUEUE, OpIndex.encode(command), cluster);
     }
 
@@ -30,22 +30,22 @@ record Requests(Dispatcher dispatcher) {
     }
 
     /** Makes a strict read. */
-    CompletableFuture<Answer> read(QueueCommand.Query query) {
+    public CompletableFuture<Answer> read(QueueCommand.Query query) {
         return read(Machine.QUEUE, OpIndex.encode(query));
     }
 
-    CompletableFuture<Answer> read(Machine machine, byte[] query) {
+    public CompletableFuture<Answer> read(Machine machine, byte[] query) {
         Envelope envelope = Envelope.read(machine, query);
         return sendRead(correlation -> new ClientFrame.Submit(correlation, envelope));
     }
 
     /** Reads what the connected node has applied. */
-    CompletableFuture<Answer> staleRead(Machine machine, byte[] query) {
+    public CompletableFuture<Answer> staleRead(Machine machine, byte[] query) {
         return sendRead(correlation -> new ClientFrame.StaleRead(correlation, machine, query));
     }
 
     /** Asks the connected node for its status. Not for a sequencer group. */
-    CompletableFuture<Answer> status() {
+    public CompletableFuture<Answer> status() {
         return sendRead(ClientFrame.AskStatus::new);
     }
 
@@ -56,11 +56,11 @@ record Requests(Dispatcher dispatcher) {
     }
 
     /** Asks for the outcome of a request of any session, and executes it if it was not executed yet. */
-    CompletableFuture<Answer> ask(RequestId id, QueueCommand command) {
+    public CompletableFuture<Answer> ask(RequestId id, QueueCommand command) {
         return ask(Machine.QUEUE, id, OpIndex.encode(command));
     }
 
-    CompletableFuture<Answer> ask(Machine machine, RequestId id, byte[] command) {
+    public CompletableFuture<Answer> ask(Machine machine, RequestId id, byte[] command) {
         Envelope envelope = Envelope.command(machine, id, 0, command);
         Operation operation = new Operation(
                 command.length,

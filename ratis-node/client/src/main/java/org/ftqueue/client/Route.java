@@ -14,7 +14,7 @@ import org.ftqueue.wire.NodeFrame;
  * How requests get to what orders them, and answers back: over one connection to a Raft cluster, in datagrams to a
  * sequencer group. Confined to one thread, on which the listener is called too, but never from inside {@link #send}.
  */
-interface Route {
+public interface Route {
 
     /** What happens on the route. */
     interface Listener {

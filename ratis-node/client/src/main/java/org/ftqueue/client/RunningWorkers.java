@@ -39,7 +39,7 @@ public final class RunningWorkers {
     }
 
     /** A {@link WorkLoop.Maker} whose workers are known here until they end. */
-    static WorkLoop make(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener) {
+    public static WorkLoop make(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener) {
         ProcessTurns process = handler instanceof RemoteWork.Handler remote
                 ? new ProcessTurns(remote::crashes)
                 : ProcessTurns.OF_THIS_JVM;

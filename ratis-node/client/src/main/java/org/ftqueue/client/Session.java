@@ -26,9 +26,9 @@ import org.ftqueue.api.SessionId;
  * <p>Invariant: {@code outstanding} holds exactly the numbers {@code acknowledgedThrough + 1 … next - 1}, unless the session
  * is being left.
  */
-final class Session {
+public final class Session {
     /** In place of a {@link #cluster}, for a command that has no lease of a worker. */
-    static final int ANY_CLUSTER = -1;
+    public static final int ANY_CLUSTER = -1;
 
     private static final Optional<Outcome> FORMER_LEASE =
             Optional.of(Outcome.rejected(Reason.LEASE_LOST, "the cluster was restored or replaced since the take"));
@@ -65,7 +65,7 @@ final class Session {
         this.window = new SendWindow(maxOutstanding);
     }
 
-    Optional<SessionId> id() {
+    public Optional<SessionId> id() {
         return Optional.ofNullable(id);
     }
 
@@ -74,12 +74,12 @@ final class Session {
     }
 
     /** The session, if every outcome in it is known or will be. */
-    Optional<SessionId> idToClose() {
+    public Optional<SessionId> idToClose() {
         return id().filter(open -> !leaving);
     }
 
     /** Returns a request that only acknowledges the answers so far; empty without a session. */
-    Optional<Envelope> acknowledgement() {
+    public Optional<Envelope> acknowledgement() {
         return id().map(open -> Envelope.acknowledgement(open, acknowledgedThrough));
     }
 
@@ -97,7 +97,7 @@ final class Session {
         return Stream.concat(outstanding.stream(), unsent.stream()).toList();
     }
 
-    boolean hasUnsent() {
+    public boolean hasUnsent() {
         return !unsent.isEmpty();
     }
 
@@ -140,16 +140,16 @@ final class Session {
     }
 
     /** Returns how often another cluster has replaced the client's. There, an earlier lease can be that of another item. */
-    int cluster() {
+    public int cluster() {
         return cluster;
     }
 
     /** Any thread may call it. */
-    ClientAttachments ofJobs() {
+    public ClientAttachments ofJobs() {
         return ofJobs;
     }
 
-    void clusterReplaced() {
+    public void clusterReplaced() {
         ofJobs.forget();
         cluster++;
         leave();
@@ -199,7 +199,7 @@ final class Session {
     }
 
     /** What follows goes on in a new session. The cluster keeps this one, with every answer that it was not told to forget. */
-    void leave() {
+    public void leave() {
         leaving = id != null;
         leaveOnceAllHasEnded();
     }
@@ -326,7 +326,7 @@ final class Session {
     }
 
     /** Ends the command with this future if it waits for a place in a full window. */
-    void dropIfWaiting(CompletableFuture<Answer> answer) {
+    public void dropIfWaiting(CompletableFuture<Answer> answer) {
         if (outstanding.size() >= window.size() && unsent.removeIf(operation -> operation.future() == answer)) {
             answer.complete(new Answer(Optional.empty(), BEHIND));
         }

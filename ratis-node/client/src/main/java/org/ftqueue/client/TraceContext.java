@@ -8,14 +8,14 @@ import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the W3C trace context of an item on to its results. Thread-safe. */
-final class TraceContext {
+public final class TraceContext {
     private static final String PARENT = "traceparent";
     private static final String STATE = "tracestate";
 
     private TraceContext() {}
 
     /** Returns the acknowledgement with traced results. A trace never fails a job: it is left out where it would exceed a limit. */
-    static QueueCommand passOn(Map<String, String> ofItem, QueueCommand.Transaction acknowledgement) {
+    public static QueueCommand passOn(Map<String, String> ofItem, QueueCommand.Transaction acknowledgement) {
         String parent = ofItem.get(PARENT);
         if (parent == null) {
             return acknowledgement;

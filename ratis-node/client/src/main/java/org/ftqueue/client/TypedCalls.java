@@ -14,18 +14,18 @@ import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.queue.DeliveryOps;
 
 /** Turns the answers to commands into values and exceptions, and deals with those that no caller waits for. Thread-safe. */
-final class TypedCalls {
+public final class TypedCalls {
     private TypedCalls() {}
 
     /** Executes a command, and returns its decoded reply. */
-    static <R> CompletableFuture<R> call(FtqClient client, QueueCommand command, Function<byte[], R> decode) {
+    public static <R> CompletableFuture<R> call(FtqClient client, QueueCommand command, Function<byte[], R> decode) {
         WatchedFuture<R> result = WatchedFuture.ofValue(client.dispatcher().unread());
         var unused = client.submit(command).thenAccept(answer -> complete(client, command, answer, decode, result));
         return result;
     }
 
     /** As {@link #call}, for a command that waits for items. The wait ends if the caller cancels or completes the future. */
-    static <R> CompletableFuture<R> waiting(
+    public static <R> CompletableFuture<R> waiting(
             FtqClient client, QueueCommand command, List<QueueRef> queues, Duration wait, Function<byte[], R> decode) {
         WatchedFuture<R> result = WatchedFuture.ofValue(client.dispatcher().unread());
         var unused = client.submitWaiting(command, queues, wait, result.ended())
@@ -34,7 +34,7 @@ final class TypedCalls {
     }
 
     /** Returns a future with the same outcome, whose failure is logged unless it is read. */
-    static <R> CompletableFuture<R> watched(FtqClient client, CompletableFuture<R> outcome) {
+    public static <R> CompletableFuture<R> watched(FtqClient client, CompletableFuture<R> outcome) {
         WatchedFuture<R> result = WatchedFuture.ofValue(client.dispatcher().unread());
         var unused = outcome.whenComplete((value, failure) -> {
             if (failure == null) {

@@ -30,7 +30,7 @@ import org.ftqueue.wire.queue.QueueOps;
  * their order, and costs one request for each pause. A job holds up nothing at its other targets. It joins no line for its own queue, where
  * its acknowledgement frees space. Confined to the client's thread.
  */
-final class WaitingResults {
+public final class WaitingResults {
     /** For each queue, the most jobs that wait for anything but space. */
     static final int MOST_JOBS = 100;
 
@@ -105,7 +105,7 @@ final class WaitingResults {
     }
 
     /** Names the queue to which every job pushes. A missing right there holds back the sources as a full queue does. */
-    void setCommonTarget(QueueRef target) {
+    public void setCommonTarget(QueueRef target) {
         commonTarget = Optional.of(target);
     }
 
@@ -256,7 +256,7 @@ final class WaitingResults {
     }
 
     /** Returns the item's queue as the worker's options name it. */
-    QueueRef sourceOf(WorkItem item) {
+    public QueueRef sourceOf(WorkItem item) {
         QueueRef byId = QueueRef.of(item.lease().queueId());
         return options.queues().contains(byId) ? byId : item.queue();
     }

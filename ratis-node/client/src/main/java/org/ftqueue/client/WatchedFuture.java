@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The future of a command, or a stage of it. It hands a failure to {@link UnreadFailures} unless a caller reads it or has added a stage.
  * Stages such as {@code thenRun} only pass an exception on, so they are watched in turn. Thread-safe.
  */
-final class WatchedFuture<T> extends CompletableFuture<T> {
+public final class WatchedFuture<T> extends CompletableFuture<T> {
     private final UnreadFailures unread;
     private volatile @Nullable CompletableFuture<Boolean> ended;
     private volatile boolean read;
@@ -36,7 +36,7 @@ final class WatchedFuture<T> extends CompletableFuture<T> {
     }
 
     /** Returns a future whose failure is an exception. */
-    static <T> WatchedFuture<T> ofValue(UnreadFailures unread) {
+    public static <T> WatchedFuture<T> ofValue(UnreadFailures unread) {
         return new WatchedFuture<>(unread, true);
     }
 
@@ -70,14 +70,14 @@ final class WatchedFuture<T> extends CompletableFuture<T> {
     }
 
     /** Returns a future that completes after this one. Its stages do not count as listeners. Call it once, on a new future. */
-    CompletableFuture<?> ended() {
+    public CompletableFuture<?> ended() {
         CompletableFuture<Boolean> wanted = new CompletableFuture<>();
         ended = wanted;
         return wanted;
     }
 
     /** Completes exceptionally, as a dependent stage does. A caller that has cancelled the future cannot read this failure. */
-    void fail(Throwable why) {
+    public void fail(Throwable why) {
         boolean late = isDone();
         commandFailure = why;
         if (late || !hasListener()) {

@@ -36,7 +36,8 @@ public final class WorkItem {
 
     private volatile Optional<GroupHold> hold = Optional.empty();
 
-    WorkItem(TakenItem taken, Requests client) {
+    /** @hidden */
+    public WorkItem(TakenItem taken, Requests client) {
         this.run = new JobRun(this, client, taken.item().saved());
         this.lease = taken.lease();
         this.record = taken.item();
@@ -65,7 +66,8 @@ public final class WorkItem {
         return QueueRef.of(record.queue());
     }
 
-    Label queueLabel() {
+    /** @hidden */
+    public Label queueLabel() {
         return record.queue();
     }
 
@@ -87,7 +89,8 @@ public final class WorkItem {
         return hold;
     }
 
-    void holds(GroupHold group) {
+    /** @hidden */
+    public void holds(GroupHold group) {
         hold = Optional.of(group);
     }
 
@@ -101,17 +104,26 @@ public final class WorkItem {
         return record.deliveries();
     }
 
-    /** Leaves out the {@link #handovers}. */
-    int uncountedDeliveries() {
+    /**
+     * Leaves out the {@link #handovers}.
+     *
+     * @hidden
+     */
+    public int uncountedDeliveries() {
         return lease().delivery() - deliveries() - handovers();
     }
 
-    int handovers() {
+    /** @hidden */
+    public int handovers() {
         return Handover.countIn(record.saved(), lease().delivery() - deliveries());
     }
 
-    /** Returns when this delivery began, by the cluster's clock; empty in a sequencer group. */
-    Optional<Instant> takenAt() {
+    /**
+     * Returns when this delivery began, by the cluster's clock; empty in a sequencer group.
+     *
+     * @hidden
+     */
+    public Optional<Instant> takenAt() {
         return record.holder().flatMap(QueuedItem.Holder::since);
     }
 
@@ -291,8 +303,12 @@ public final class WorkItem {
         return run.wasInterrupted();
     }
 
-    /** Applies {@link WorkOptions#sameGroup}; before the handler starts. */
-    void passGroupOn() {
+    /**
+     * Applies {@link WorkOptions#sameGroup}; before the handler starts.
+     *
+     * @hidden
+     */
+    public void passGroupOn() {
         inherited = group();
     }
 
@@ -341,12 +357,17 @@ public final class WorkItem {
         throw new IllegalStateException(line);
     }
 
-    JobRun run() {
+    /** @hidden */
+    public JobRun run() {
         return run;
     }
 
-    /** @throws IllegalArgumentException if there are more results than a transaction carries, or the result is too large */
-    QueueCommand acknowledgement(List<QueueCommand> commands) {
+    /**
+     * @throws IllegalArgumentException if there are more results than a transaction carries, or the result is too large
+     *
+     * @hidden
+     */
+    public QueueCommand acknowledgement(List<QueueCommand> commands) {
         Optional<byte[]> result = run.output().result();
         List<QueueCommand> results = MergedPushes.of(commands);
         QueueCommand acknowledge = result.isPresent() || run.isKept()

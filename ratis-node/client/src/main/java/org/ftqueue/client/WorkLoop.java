@@ -26,9 +26,9 @@ import org.ftqueue.wire.queue.QueueReplies;
  * Takes items whenever a handler is free, and never more than there are free handlers: an item that waits in a worker would
  * use up its lease there. Confined to the client's thread.
  */
-final class WorkLoop {
+public final class WorkLoop {
     /** How long handlers that were interrupted may take until their items are given back without them. */
-    static final long GRACE_MILLIS = 5_000;
+    public static final long GRACE_MILLIS = 5_000;
 
     /** How long to wait then for a cluster that does not answer. */
     private static final long FAREWELL_MILLIS = 2_000;
@@ -98,7 +98,7 @@ final class WorkLoop {
      * @param events   runs the listener, one call after the other
      * @param process  that in which the jobs run
      */
-    WorkLoop(
+    public WorkLoop(
             Requests client,
             WorkOptions options,
             WorkHandler handler,
@@ -128,11 +128,11 @@ final class WorkLoop {
 
     /** Makes the loop of a worker; it is not started yet. Any thread. */
     @FunctionalInterface
-    interface Maker {
+    public interface Maker {
         WorkLoop make(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener);
     }
 
-    static WorkLoop onOwnThreads(
+    public static WorkLoop onOwnThreads(
             Requests client, WorkOptions options, WorkHandler handler, WorkListener listener, ProcessTurns process) {
         return new WorkLoop(
                 client,
@@ -145,17 +145,17 @@ final class WorkLoop {
                 process);
     }
 
-    WorkThrottle throttle() {
+    public WorkThrottle throttle() {
         return throttle;
     }
 
     /** When all has been told to the listener. Exceptional if the worker ended because it could not go on. */
-    CompletableFuture<Void> ended() {
+    public CompletableFuture<Void> ended() {
         return ended;
     }
 
     /** Completes before {@link #ended}, without waiting for the listener. */
-    CompletableFuture<Void> over() {
+    public CompletableFuture<Void> over() {
         return over;
     }
 
@@ -164,7 +164,7 @@ final class WorkLoop {
         return !isStopped() && holds.hasSession();
     }
 
-    void start() {
+    public void start() {
         throttle.whenChanged(this::slotsChanged);
         if (!over.isDone()) {
             loneRuns.join();
@@ -180,7 +180,7 @@ final class WorkLoop {
     }
 
     /** Takes nothing any more. */
-    void stop() {
+    public void stop() {
         if (!isStopped()) {
             phase = Phase.STOPPING;
             held.forEach(HeldItem::workerStops);
@@ -205,7 +205,7 @@ final class WorkLoop {
     }
 
     /** Stops, and leaves if the handlers have not ended after so many milliseconds. */
-    void stop(long graceMillis) {
+    public void stop(long graceMillis) {
         EventThread.Timer grace = thread.schedule(graceMillis, this::leave);
         over.thenRun(grace::cancel);
         stop();
@@ -218,7 +218,7 @@ final class WorkLoop {
     }
 
     /** Interrupts the handlers, too, and gives back what they have. */
-    void leave() {
+    public void leave() {
         phase = Phase.LEAVING;
         stop();
         List.copyOf(held).forEach(HeldItem::hurry);
@@ -401,7 +401,7 @@ final class WorkLoop {
         request.thenAccept(action).exceptionally(this::broken);
     }
 
-    Requests client() {
+    public Requests client() {
         return client;
     }
 
@@ -421,7 +421,7 @@ final class WorkLoop {
         return excuses;
     }
 
-    LoneRuns loneRuns() {
+    public LoneRuns loneRuns() {
         return loneRuns;
     }
 
@@ -492,7 +492,7 @@ final class WorkLoop {
         }
     }
 
-    WaitingResults waiting() {
+    public WaitingResults waiting() {
         return waiting;
     }
 

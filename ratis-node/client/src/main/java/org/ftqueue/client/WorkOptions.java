@@ -149,8 +149,12 @@ public record WorkOptions(
                 queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name, true);
     }
 
-    /** Returns the backoff after so many deliveries. It is within both bounds, and also has jitter at the upper one. */
-    Duration delayAfter(int deliveries, Randomness jitter) {
+    /**
+     * Returns the backoff after so many deliveries. It is within both bounds, and also has jitter at the upper one.
+     *
+     * @hidden
+     */
+    public Duration delayAfter(int deliveries, Randomness jitter) {
         long first = millis(firstDelay);
         long longest = millis(longestDelay);
         long doubled = first;

@@ -23,7 +23,7 @@ import org.ftqueue.wire.queue.DeliveryOps;
 import org.ftqueue.wire.queue.GroupOps;
 
 /** Takes items and gives them back for one worker. Confined to the client's thread; its futures complete there, and never exceptionally. */
-final class WorkRequests {
+public final class WorkRequests {
     /** Fits one datagram of a sequencer group. */
     private static final int SHORT_REASON_LENGTH = 120;
 
@@ -111,7 +111,7 @@ final class WorkRequests {
     }
 
     /** Returns the give-back that needs neither a right nor memory. */
-    static GiveBack untouched(Lease lease) {
+    public static GiveBack untouched(Lease lease) {
         return new GiveBack(lease, How.UNCOUNTED, 0, "");
     }
 

@@ -6,7 +6,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.env.EventThread;
 
 /** The slots and queues that a worker leaves unused for now, because the process that does its work is busy. Confined to the client's thread. */
-final class WorkThrottle {
+public final class WorkThrottle {
     private final EventThread thread;
     private final int parallel;
 
@@ -37,12 +37,12 @@ final class WorkThrottle {
         return pausedQueues;
     }
 
-    void setPaused(boolean pause) {
+    public void setPaused(boolean pause) {
         paused = pause;
         changed.run();
     }
 
-    void setLimit(int slots) {
+    public void setLimit(int slots) {
         limit = slots;
         changed.run();
     }
@@ -56,7 +56,7 @@ final class WorkThrottle {
         });
     }
 
-    void pause(QueueRef queue, long millis) {
+    public void pause(QueueRef queue, long millis) {
         pausedQueues.add(queue);
         changed.run();
         thread.schedule(millis, () -> {

@@ -27,7 +27,8 @@ public final class Worker implements AutoCloseable {
     private final Executor thread;
     private final AtomicBoolean closing = new AtomicBoolean();
 
-    Worker(WorkLoop loop) {
+    /** @hidden */
+    public Worker(WorkLoop loop) {
         this.loop = loop;
         this.thread = loop.client().dispatcher().thread();
         thread.execute(loop::start);
@@ -104,7 +105,8 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    void setCommonTarget(QueueRef target) {
+    /** @hidden */
+    public void setCommonTarget(QueueRef target) {
         thread.execute(() -> loop.waiting().setCommonTarget(target));
     }
 

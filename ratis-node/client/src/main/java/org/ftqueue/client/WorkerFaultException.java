@@ -43,7 +43,8 @@ public final class WorkerFaultException extends RuntimeException {
         return this;
     }
 
-    RemoteWork.Blame blame() {
+    /** @hidden */
+    public RemoteWork.Blame blame() {
         return blame;
     }
 }

@@ -17,15 +17,15 @@ import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.Caller;
 
 /** A Netty channel as a {@link Connection}. */
-final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connection {
-    static final long CLOSE_MILLIS = 1_000;
-    static final long HANDSHAKE_MILLIS = 10_000;
+public final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connection {
+    public static final long CLOSE_MILLIS = 1_000;
+    public static final long HANDSHAKE_MILLIS = 10_000;
 
     /** Set by a server on a connection whose caller was admitted without a certificate, to show an access key. */
-    static final AttributeKey<Runnable> ON_IDENTIFIED = AttributeKey.valueOf("onIdentified");
+    public static final AttributeKey<Runnable> ON_IDENTIFIED = AttributeKey.valueOf("onIdentified");
 
     /** Set by a server on a connection that it has admitted over TLS. */
-    static final AttributeKey<Admission.Ticket> TICKET = AttributeKey.valueOf("ticket");
+    public static final AttributeKey<Admission.Ticket> TICKET = AttributeKey.valueOf("ticket");
 
     private final Channel channel;
     private final Handler handler;
@@ -44,7 +44,7 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     /** Of the memory for unfinished messages, once there was one. */
     private Optional<InputBudget.Share> input = Optional.empty();
 
-    ChannelBridge(Channel channel, Handler handler) {
+    public ChannelBridge(Channel channel, Handler handler) {
         this.channel = channel;
         this.handler = handler;
         this.thread = new Sockets.LoopThread(channel.eventLoop());
@@ -52,7 +52,7 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     }
 
     /** To be called before the channel becomes active, if TLS tells who is on the other side. */
-    void identify(Caller known) {
+    public void identify(Caller known) {
         caller = known;
     }
 
@@ -68,7 +68,7 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     }
 
     /** In place of becoming active, in a server: the handler tells the caller why it is not admitted. */
-    void refuse(Caller unknown, String why) {
+    public void refuse(Caller unknown, String why) {
         refused = true;
         identify(unknown);
         handler.refused(this, why);
@@ -109,7 +109,7 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     }
 
     /** Runs the channel's {@link #ON_IDENTIFIED}, once. Any thread. */
-    static void identified(Channel channel) {
+    public static void identified(Channel channel) {
         Runnable task = channel.attr(ON_IDENTIFIED).getAndSet(null);
         if (task != null) {
             task.run();
@@ -122,7 +122,7 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     }
 
     /** As {@link #countFor(String)}. Any thread. */
-    static Optional<String> countFor(Channel channel, String client) {
+    public static Optional<String> countFor(Channel channel, String client) {
         return Optional.ofNullable(channel.attr(TICKET).get()).flatMap(ticket -> ticket.countFor(client));
     }
 

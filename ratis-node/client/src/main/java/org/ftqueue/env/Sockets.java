@@ -27,7 +27,7 @@ import org.ftqueue.tls.Tls;
  * Servers use the subclass {@code ServerSockets} of the node, which also listens. Thread-safe.
  */
 public class Sockets implements AutoCloseable {
-    static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);
+    public static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);
 
     /**
      * Enough reads of 64 KiB for the longest answer. With Netty's 16, a thread with thousands of connections would hold an unfinished
@@ -41,7 +41,7 @@ public class Sockets implements AutoCloseable {
     private final NameResolver names;
     private final Optional<Tls> tls;
 
-    Sockets(
+    public Sockets(
             EventLoopGroup loops,
             Class<? extends Channel> clientType,
             Class<? extends Channel> datagramType,
@@ -203,10 +203,10 @@ public class Sockets implements AutoCloseable {
         }
     }
 
-    static final class Initializer extends ChannelInitializer<Channel> {
+    public static final class Initializer extends ChannelInitializer<Channel> {
         private final Consumer<Channel> handlers;
 
-        Initializer(Consumer<Channel> handlers) {
+        public Initializer(Consumer<Channel> handlers) {
             this.handlers = handlers;
         }
 

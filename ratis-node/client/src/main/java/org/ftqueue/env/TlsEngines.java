@@ -27,7 +27,7 @@ import org.ftqueue.tls.Tls;
  *
  * @param server asks callers for a certificate; null for a client without one of its own
  */
-record TlsEngines(SslContext client, SslContext server) {
+public record TlsEngines(SslContext client, SslContext server) {
     /** To load the library takes longer than so many handshakes, and many clients run one command and end. */
     private static final int FEW = 4;
 
@@ -41,7 +41,7 @@ record TlsEngines(SslContext client, SslContext server) {
     private static final String KEY_STORE = "JKS";
 
     /** For a connection to a node. */
-    static SSLEngine toNode(Tls tls, ByteBufAllocator memory) {
+    public static SSLEngine toNode(Tls tls, ByteBufAllocator memory) {
         if (tls.needsJdk()) {
             SSLEngine engine = tls.clientEngine();
             SSLParameters parameters = engine.getSSLParameters();
@@ -55,12 +55,12 @@ record TlsEngines(SslContext client, SslContext server) {
     }
 
     /** For a caller that is asked for a certificate. */
-    static SSLEngine toCaller(Tls tls, ByteBufAllocator memory) {
+    public static SSLEngine toCaller(Tls tls, ByteBufAllocator memory) {
         return !tls.needsJdk() && OpenSsl.isAvailable() ? of(tls).server.newEngine(memory) : tls.serverEngine(true);
     }
 
     /** Returns whether the first bytes of a caller, which hold its ClientHello, ask for the JDK's TLS. Reads none of them. */
-    static boolean asksForJdk(ByteBuf hello) {
+    public static boolean asksForJdk(ByteBuf hello) {
         return ByteBufUtil.indexOf(Unpooled.wrappedBuffer(ASKS_FOR_JDK.getBytes(StandardCharsets.US_ASCII)), hello)
                 >= 0;
     }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /** Why a handshake failed, in words for people who run servers and not TLS. */
-final class TlsFailure {
+public final class TlsFailure {
     /** What the other side says, if it says something, as the JDK and BoringSSL have it. */
     private static final Pattern ALERT = Pattern.compile("(?:fatal alert: |_ALERT_)(\\w+)");
 
@@ -28,7 +28,7 @@ final class TlsFailure {
         return alert(cause).map(name -> "it refuses the TLS handshake (" + name + ")");
     }
 
-    static String seenByServer(Throwable cause) {
+    public static String seenByServer(Throwable cause) {
         return alert(cause)
                 // Which alert it is says little, and depends on the library. The caller knows more, and tells its user.
                 .map(name -> "it does not accept the certificate of this node")

@@ -11,7 +11,7 @@ public final class UserRefusal {
     private final String why;
     private final Consumer<String> log;
 
-    UserRefusal(String why, Consumer<String> log) {
+    public UserRefusal(String why, Consumer<String> log) {
         this.why = why;
         this.log = log;
     }

@@ -107,7 +107,7 @@ public final class Admission {
         }
     }
 
-    Admission(Tls tls) {
+    public Admission(Tls tls) {
         this.tls = tls;
     }
 
@@ -219,7 +219,7 @@ public final class Admission {
     }
 
     /** Returns the refusal if the holder's certificate, the first of the chain, is revoked. */
-    Optional<String> revocation(List<X509Certificate> chain) {
+    public Optional<String> revocation(List<X509Certificate> chain) {
         BigInteger serialNumber = chain.get(0).getSerialNumber();
         if (!rules.isRevoked(serialNumber)) {
             return Optional.empty();

@@ -77,7 +77,7 @@ public record CertificateName(String cluster, Role role, String name) {
     }
 
     /** One short line, whatever a stranger wrote into a certificate. */
-    static String shown(String text) {
+    public static String shown(String text) {
         String line = UNPRINTABLE.matcher(text).replaceAll("?");
         return line.length() > LONGEST_SHOWN ? line.substring(0, LONGEST_SHOWN) + "…" : line;
     }

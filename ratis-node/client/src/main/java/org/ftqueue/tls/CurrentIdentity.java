@@ -15,7 +15,7 @@ import javax.net.ssl.TrustManager;
  * The identity in use, which follows its files. A renewal that peers would refuse is not taken: the old identity stays, and
  * the files are tried again. Thread-safe.
  */
-final class CurrentIdentity {
+public final class CurrentIdentity {
     /** A refused renewal can become valid without a change, when the clock reaches its first day. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -41,9 +41,9 @@ final class CurrentIdentity {
      *
      * @param made what other classes have derived, by type
      */
-    record Loaded(IdentityFile identity, Trust trust, SSLContext context, Map<Class<?>, Object> made) {
+    public record Loaded(IdentityFile identity, Trust trust, SSLContext context, Map<Class<?>, Object> made) {
         /** Returns why a peer that trusts the same CAs would refuse this identity. */
-        Optional<String> fault() {
+        public Optional<String> fault() {
             return identity.chain().isEmpty() ? Optional.empty() : trust.fault(identity.chain());
         }
     }
@@ -55,7 +55,7 @@ final class CurrentIdentity {
      * @param notices  gets a line for each renewal, on any thread
      * @param warnings gets a line for each refused renewal, on any thread
      */
-    CurrentIdentity(
+    public CurrentIdentity(
             TlsFiles files, Reader reader, TrustManager peers, Consumer<String> notices, Consumer<String> warnings)
             throws IOException {
         this.files = files;
@@ -79,7 +79,7 @@ final class CurrentIdentity {
     }
 
     /** Returns a new context that shows this identity. */
-    static SSLContext context(IdentityFile identity, TrustManager peers) throws GeneralSecurityException {
+    public static SSLContext context(IdentityFile identity, TrustManager peers) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         KeyManager[] own = identity.chain().isEmpty() ? new KeyManager[0] : new KeyManager[] {new OwnKey(identity)};
         context.init(own, new TrustManager[] {peers}, null);
@@ -87,7 +87,7 @@ final class CurrentIdentity {
     }
 
     /** Returns the identity to use now. Looks at the files, and reads them if they changed. */
-    synchronized Loaded get() {
+    public synchronized Loaded get() {
         String now = files.version();
         if (!now.equals(version) || (refusal.isPresent() && System.nanoTime() - triedNanos >= RETRY_NANOS)) {
             version = now;
@@ -130,7 +130,7 @@ final class CurrentIdentity {
     }
 
     /** Returns whether the files changed and the old identity is still in use. Looks at the files. */
-    synchronized boolean isRenewalRefused() {
+    public synchronized boolean isRenewalRefused() {
         get();
         return refusal.isPresent();
     }

@@ -8,11 +8,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Has a client talk to nodes of its cluster only, and a server to everyone until it has judged who that is. */
-final class NodesOnly extends X509ExtendedTrustManager {
+public final class NodesOnly extends X509ExtendedTrustManager {
     private final Tls tls;
     private final NodeCheck check;
 
-    NodesOnly(Tls tls, NodeCheck check) {
+    public NodesOnly(Tls tls, NodeCheck check) {
         this.tls = tls;
         this.check = check;
     }

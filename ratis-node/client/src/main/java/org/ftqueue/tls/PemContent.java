@@ -33,7 +33,7 @@ public final class PemContent {
     private final List<Block> keys;
 
     /** One block. It may be a secret, so it is no record, which would print it. */
-    static final class Block {
+    public static final class Block {
         private final String type;
         private final String body;
 
@@ -145,7 +145,7 @@ public final class PemContent {
     }
 
     /** Returns the private key, if there is one, and refuses several. */
-    Optional<Block> key() throws IOException {
+    public Optional<Block> key() throws IOException {
         if (keys.size() > 1) {
             throw source.problem("it holds more than one private key");
         }

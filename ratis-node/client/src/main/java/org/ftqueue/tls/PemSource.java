@@ -63,8 +63,12 @@ public final class PemSource {
         }
     }
 
-    /** Reads at most 1 MiB, as one character for each byte. */
-    String read() throws IOException {
+    /**
+     * Reads at most 1 MiB, as one character for each byte.
+     *
+     * @hidden
+     */
+    public String read() throws IOException {
         String content = file == null ? text : readFile(file);
         if (content.length() > MAX_BYTES) {
             throw problem("it is longer than " + MAX_BYTES + " bytes");
@@ -107,8 +111,12 @@ public final class PemSource {
         }
     }
 
-    /** Returns the exception for something that is wrong with the content. */
-    IOException problem(String what) {
+    /**
+     * Returns the exception for something that is wrong with the content.
+     *
+     * @hidden
+     */
+    public IOException problem(String what) {
         return new IOException(name + ": " + what);
     }
 

@@ -16,7 +16,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /** Reads private keys in PKCS #8, PKCS #1 and SEC 1, of the types that the JDK uses for TLS 1.3. */
-final class PrivateKeys {
+public final class PrivateKeys {
     private static final String SUPPORTED = "use RSA, Ed25519, or EC on the curve P-256, P-384 or P-521";
     private static final int MIN_RSA_BITS = 1024;
 
@@ -35,7 +35,7 @@ final class PrivateKeys {
      * @param owner  names the certificate in messages
      * @throws IOException if it has an unsupported format or type, or does not belong to the public key
      */
-    static PrivateKey read(PemSource source, PemContent.Block block, PublicKey publicKey, String owner)
+    public static PrivateKey read(PemSource source, PemContent.Block block, PublicKey publicKey, String owner)
             throws IOException {
         if (block.isEncrypted()) {
             throw source.problem("its private key is encrypted; remove the password: openssl pkey -in FILE");
@@ -57,7 +57,7 @@ final class PrivateKeys {
     }
 
     /** Returns whether BoringSSL, as Netty sets it up, both signs with such a key and accepts its signatures. */
-    static boolean suitsBoringSsl(PublicKey key) {
+    public static boolean suitsBoringSsl(PublicKey key) {
         return key instanceof RSAPublicKey || isOnCurve(key, P256) || isOnCurve(key, P384);
     }
 

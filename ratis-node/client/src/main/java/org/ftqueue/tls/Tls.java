@@ -190,7 +190,8 @@ public final class Tls {
         return identity;
     }
 
-    CurrentIdentity.Loaded current() {
+    /** @hidden */
+    public CurrentIdentity.Loaded current() {
         return current.get();
     }
 
@@ -374,7 +375,8 @@ public final class Tls {
         return caller(chain(session));
     }
 
-    Caller caller(List<X509Certificate> chain) throws CertificateException {
+    /** @hidden */
+    public Caller caller(List<X509Certificate> chain) throws CertificateException {
         return chain.isEmpty() ? Caller.ANONYMOUS : judge(chain);
     }
 

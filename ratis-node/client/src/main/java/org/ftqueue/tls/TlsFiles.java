@@ -70,8 +70,12 @@ public record TlsFiles(PemSource certificate, Optional<PemSource> key, Optional<
         return key.orElse(certificate);
     }
 
-    /** Returns a value that changes when one of the files does. */
-    String version() {
+    /**
+     * Returns a value that changes when one of the files does.
+     *
+     * @hidden
+     */
+    public String version() {
         return Stream.concat(Stream.of(certificate), Stream.concat(key.stream(), authority.stream()))
                 .map(PemSource::version)
                 .collect(Collectors.joining(", "));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Checks certificate chains against trust anchors, with the JDK's PKIX trust manager (RFC 5280). A client's certificate must
  * allow TLS client authentication, a node's also TLS server authentication. Thread-safe.
  */
-final class Trust {
+public final class Trust {
     /** How {@link #subject} begins. */
     static final String SUBJECT = "the certificate of ";
 
@@ -50,17 +50,17 @@ final class Trust {
     private final Set<List<X509Certificate>> passed = ConcurrentHashMap.newKeySet();
 
     /** Creates the check with at least one anchor. They need not be self-signed. */
-    Trust(List<X509Certificate> anchors) {
+    public Trust(List<X509Certificate> anchors) {
         this.anchors = anchors;
     }
 
     /** Returns one line that says why the chain, which begins with the holder's certificate, is refused; empty if it is valid. */
-    Optional<String> fault(List<X509Certificate> chain) {
+    public Optional<String> fault(List<X509Certificate> chain) {
         return fault(chain, Instant.now());
     }
 
     /** Returns the same for another time than the machine's. */
-    Optional<String> fault(List<X509Certificate> chain, Instant now) {
+    public Optional<String> fault(List<X509Certificate> chain, Instant now) {
         if (chain.size() > MAX_CHAIN_LENGTH) {
             return Optional.of(subject(chain) + " comes in a chain of " + chain.size()
                     + " certificates, and the limit is " + MAX_CHAIN_LENGTH + "; keep only its own intermediate CAs");
@@ -80,7 +80,7 @@ final class Trust {
     }
 
     /** Returns why a peer is refused that presents a trusted CA's certificate as its own. The JDK checks no key usage of those. */
-    Optional<String> anchorUsageFault(List<X509Certificate> chain) {
+    public Optional<String> anchorUsageFault(List<X509Certificate> chain) {
         X509Certificate own = chain.get(0);
         if (!anchors.contains(own)) {
             return Optional.empty();
@@ -99,7 +99,7 @@ final class Trust {
     }
 
     /** Returns which certificate of the chain has expired or is not valid yet; empty if none. */
-    static Optional<String> dateFault(List<X509Certificate> chain) {
+    public static Optional<String> dateFault(List<X509Certificate> chain) {
         return dateFault(chain, Instant.now());
     }
 
@@ -119,7 +119,7 @@ final class Trust {
     }
 
     /** Returns the words with which messages about the chain begin. */
-    static String subject(List<X509Certificate> chain) {
+    public static String subject(List<X509Certificate> chain) {
         return SUBJECT + CertificateName.of(chain.get(0));
     }
 

@@ -18,7 +18,7 @@ public final class EnvelopeCodec {
     private EnvelopeCodec() {}
 
     /** As log entries carry it. */
-    static void encode(WireWriter out, Envelope envelope) {
+    public static void encode(WireWriter out, Envelope envelope) {
         kindAndCaller(out, envelope);
         ids(out, envelope);
         out.u64(envelope.fingerprint());
@@ -59,7 +59,7 @@ public final class EnvelopeCodec {
         out.varint(envelope.command().length).raw(envelope.command());
     }
 
-    static Envelope decode(WireReader in) {
+    public static Envelope decode(WireReader in) {
         return decode(in, true);
     }
 

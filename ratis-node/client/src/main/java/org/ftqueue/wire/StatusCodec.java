@@ -122,7 +122,7 @@ public final class StatusCodec {
     }
 
     /** Not quoted in the message: whatever a stranger sent as a name does not belong into our logs. */
-    static NodeId node(String name) {
+    public static NodeId node(String name) {
         try {
             return new NodeId(name);
         } catch (IllegalArgumentException e) {

@@ -200,7 +200,7 @@ public final class WireReader {
     }
 
     /** The four-byte number that stands there. */
-    static int i32(byte[] bytes, int at) {
+    public static int i32(byte[] bytes, int at) {
         return (int) INT.get(bytes, at);
     }
 

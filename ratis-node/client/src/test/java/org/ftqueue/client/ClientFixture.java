@@ -16,8 +16,8 @@ import org.ftqueue.harness.Waits;
 import org.junit.jupiter.api.AfterEach;
 
 /** For tests of real clients with fake servers; closes both after each test. */
-abstract class ClientFixture {
-    static final QueueRef QUEUE = QueueRef.of(Label.of("jobs"));
+public abstract class ClientFixture {
+    public static final QueueRef QUEUE = QueueRef.of(Label.of("jobs"));
 
     private final List<AutoCloseable> opened = new ArrayList<>();
 
@@ -28,43 +28,43 @@ abstract class ClientFixture {
         }
     }
 
-    <T extends AutoCloseable> T opening(T resource) {
+    public <T extends AutoCloseable> T opening(T resource) {
         opened.add(resource);
         return resource;
     }
 
-    FtqClient connect(ClientOptions options) {
+    public FtqClient connect(ClientOptions options) {
         FtqClient client = FtqClient.connect(options);
         opened.add(client::abort);
         return client;
     }
 
-    static CompletableFuture<Answer> push(FtqClient client, int item) {
+    public static CompletableFuture<Answer> push(FtqClient client, int item) {
         return client.submit(new QueueCommand.Push(QUEUE, List.of(Item.of(item))));
     }
 
     /** The items 1 to {@code count}, each without waiting for the one before. */
-    static List<CompletableFuture<Answer>> pushMany(FtqClient client, int count) {
+    public static List<CompletableFuture<Answer>> pushMany(FtqClient client, int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(item -> push(client, item))
                 .toList();
     }
 
-    static Answer answer(CompletableFuture<Answer> future) {
+    public static Answer answer(CompletableFuture<Answer> future) {
         return future.copy().orTimeout(Waits.SECONDS, TimeUnit.SECONDS).join();
     }
 
-    static Answer assertApplied(CompletableFuture<Answer> future) {
+    public static Answer assertApplied(CompletableFuture<Answer> future) {
         assertThat(answer(future).outcome()).isInstanceOf(Outcome.Applied.class);
         return answer(future);
     }
 
-    static Answer assertUnknown(CompletableFuture<Answer> future) {
+    public static Answer assertUnknown(CompletableFuture<Answer> future) {
         assertThat(answer(future).outcome()).isInstanceOf(Outcome.Unknown.class);
         return answer(future);
     }
 
-    static Outcome.Rejected assertRejected(CompletableFuture<Answer> future) {
+    public static Outcome.Rejected assertRejected(CompletableFuture<Answer> future) {
         assertThat(answer(future).outcome()).isInstanceOf(Outcome.Rejected.class);
         return (Outcome.Rejected) answer(future).outcome();
     }

@@ -30,7 +30,7 @@ import org.ftqueue.wire.datagram.RequestList;
  * Speaks like the members of a sequencer group, on real sockets, and answers as a test says. What one of them holds all
  * of them hold, so a test decides what becomes of a frame by what the members say of it.
  */
-final class FakeGroup implements AutoCloseable {
+public final class FakeGroup implements AutoCloseable {
     static final int DATAGRAM_BYTES = 600;
     private static final String NAME = "fake";
 
@@ -51,18 +51,18 @@ final class FakeGroup implements AutoCloseable {
     private volatile long epoch = ANOTHER_LIFE;
 
     /** What becomes of a frame that comes for the first time. */
-    interface Script {
+    public interface Script {
         Said of(long number, Packet.Data frame);
     }
 
     /** What the members say of a frame. */
-    enum Said {
+    public enum Said {
         REPLIED,
         NOTHING,
         BUSY
     }
 
-    FakeGroup(int count, Script script) throws IOException {
+    public FakeGroup(int count, Script script) throws IOException {
         this.script = script;
         for (int id = 0; id < count; id++) {
             members.add(new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
@@ -74,7 +74,7 @@ final class FakeGroup implements AutoCloseable {
     }
 
     /** Of the first member alone: the others are to be learned from it. */
-    NodeAddress address() {
+    public NodeAddress address() {
         return NodeAddress.parse("udp://" + addresses().get(0));
     }
 
@@ -85,16 +85,16 @@ final class FakeGroup implements AutoCloseable {
     }
 
     /** Copies of frames, in the order in which they came, to whichever member. */
-    List<Packet.Data> received() {
+    public List<Packet.Data> received() {
         return received;
     }
 
-    void becomes(Phase newPhase) {
+    public void becomes(Phase newPhase) {
         phase = newPhase;
     }
 
     /** Another life, in which nothing is known of the one before. */
-    synchronized void restart() {
+    public synchronized void restart() {
         epoch += ANOTHER_LIFE;
         said.clear();
         next = 1;

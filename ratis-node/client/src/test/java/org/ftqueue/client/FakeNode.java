@@ -41,16 +41,16 @@ import org.ftqueue.wire.WireWriter;
 
 /** Speaks the binary protocol like a node and answers as a test says. Sessions open at 5-0. */
 public final class FakeNode implements AutoCloseable {
-    static final Position SESSION = new Position(5, 0);
-    static final String CLUSTER = "fake";
-    static final Optional<UUID> CLUSTER_ID = Optional.of(new UUID(7, 7));
+    public static final Position SESSION = new Position(5, 0);
+    public static final String CLUSTER = "fake";
+    public static final Optional<UUID> CLUSTER_ID = Optional.of(new UUID(7, 7));
     private static final NodeId LEADER = new NodeId("n1");
 
     /** Answers the n-th numbered request that arrives, counted from 1; empty for silence. */
     public interface Script extends BiFunction<Integer, Envelope, Optional<Outcome>> {}
 
     /** Opens the port of a fake node, and returns what closes it with all its connections. */
-    interface Port {
+    public interface Port {
         Runnable open(String host, int port, Supplier<Connection.Handler> handlers) throws IOException;
     }
 
@@ -83,7 +83,7 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /** @param port empty for one without TLS */
-    FakeNode(Optional<Port> port, Optional<NodeAddress> leader, Script script) throws IOException {
+    public FakeNode(Optional<Port> port, Optional<NodeAddress> leader, Script script) throws IOException {
         this(freeAddress(), port, leader, script);
     }
 
@@ -95,7 +95,7 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /** Where nobody listens yet. */
-    static NodeAddress freeAddress() {
+    public static NodeAddress freeAddress() {
         return new NodeAddress("127.0.0.1", FreePorts.take());
     }
 
@@ -110,7 +110,7 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /** From now on it answers a frame with what this returns, unless that is empty. */
-    void override(Function<ClientFrame, Optional<NodeFrame>> answers) {
+    public void override(Function<ClientFrame, Optional<NodeFrame>> answers) {
         override = answers;
     }
 
@@ -120,7 +120,7 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /** From now on it greets with this term. */
-    void beInTerm(long newTerm) {
+    public void beInTerm(long newTerm) {
         term = newTerm;
     }
 
@@ -140,37 +140,37 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /** From now on its cluster is at this level. */
-    void beAtLevel(Level level) {
+    public void beAtLevel(Level level) {
         levels = new NodeLevels(level, Level.NEWEST);
     }
 
     /** From now on its status has this state. */
-    void beInState(String newState) {
+    public void beInState(String newState) {
         state = newState;
     }
 
     /** From now on it relays, by handing the client's connection to what this makes for the address. */
-    void relayWith(Function<HostAndPort, Connection.Handler> newRelays) {
+    public void relayWith(Function<HostAndPort, Connection.Handler> newRelays) {
         relays = newRelays;
     }
 
     /** Returns when it has welcomed so many connections. */
-    void awaitGreeted(int times) {
+    public void awaitGreeted(int times) {
         Awaitility.await().until(() -> greeted() >= times);
     }
 
     /** How many connections it has welcomed. */
-    int greeted() {
+    public int greeted() {
         return greeted.get();
     }
 
     /** CHANGE frames in the order in which they arrived. */
-    List<ClusterChange> changes() {
+    public List<ClusterChange> changes() {
         return changes;
     }
 
     /** Sets what it answers to each change of the cluster from now on. */
-    void answerChanges(Supplier<Outcome> answers) {
+    public void answerChanges(Supplier<Outcome> answers) {
         changeAnswers = answers;
     }
 
@@ -212,18 +212,18 @@ public final class FakeNode implements AutoCloseable {
     }
 
     /** Sends frames, all at once, to the client that connected last. */
-    void push(NodeFrame... frames) {
+    public void push(NodeFrame... frames) {
         Client client = latest;
         client.connection.thread().execute(() -> client.send(frames));
     }
 
     /** From now on it hangs up on whoever says anything, as a node does on a key that was revoked. */
-    void deny(String why) {
+    public void deny(String why) {
         denial = why;
     }
 
     /** Breaks the connection of the client that connected last. */
-    void drop() {
+    public void drop() {
         Client client = latest;
         client.connection.thread().execute(client.connection::close);
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FrameAssemblerTest {
+public class FrameAssemblerTest {
     /** Frames of all sizes up to the longest, one after the other. */
     private static byte[] stream(Random random, int frames, int longest) {
         WireWriter out = new WireWriter();
@@ -27,7 +27,7 @@ class FrameAssemblerTest {
     }
 
     /** One that has received these bytes. */
-    static FrameAssembler holding(byte[] bytes) {
+    public static FrameAssembler holding(byte[] bytes) {
         FrameAssembler assembler = new FrameAssembler();
         System.arraycopy(bytes, 0, assembler.room(bytes.length), assembler.writeAt(), bytes.length);
         assembler.added(bytes.length);

@@ -33,7 +33,7 @@ public final class Golden {
     }
 
     /** The value is exactly the bytes of {@code golden/NAME.hex}, in both directions. */
-    static <T> void assertGolden(String name, T value, Function<T, byte[]> encode, Function<byte[], T> decode) {
+    public static <T> void assertGolden(String name, T value, Function<T, byte[]> encode, Function<byte[], T> decode) {
         byte[] golden = bytes(name);
         assertThat(encode.apply(value)).as(name).containsExactly(golden);
         T read = decode.apply(golden);
@@ -81,7 +81,7 @@ public final class Golden {
                 .toList();
     }
 
-    static List<String> names(Path directory) {
+    public static List<String> names(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(file -> file.endsWith(SUFFIX))

@@ -24,7 +24,7 @@ import org.ftqueue.api.SessionInfo;
 import org.junit.jupiter.api.Test;
 
 /** As {@link GoldenQueueTest}, for access control. */
-class GoldenAccessTest {
+public class GoldenAccessTest {
     private static final long MADE_MILLIS = 1_800_000_000_000L;
     private static final RevokedCertificate LOST = new RevokedCertificate("5f3a", "lost");
     private static final SessionId FIRST = SessionId.parse("5-0");
@@ -72,11 +72,11 @@ class GoldenAccessTest {
                 new AccessCommand.Query.Sessions(FIRST, 1_000)));
     }
 
-    static Stream<String> queryNames() {
+    public static Stream<String> queryNames() {
         return queries().keySet().stream();
     }
 
-    static Stream<String> commandNames() {
+    public static Stream<String> commandNames() {
         return commands().keySet().stream();
     }
 

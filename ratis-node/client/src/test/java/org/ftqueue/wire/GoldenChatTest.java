@@ -24,7 +24,7 @@ import org.ftqueue.api.UserName;
 import org.junit.jupiter.api.Test;
 
 /** Every command, query and reply of chat is exactly the bytes of its golden file, in both directions. */
-class GoldenChatTest {
+public class GoldenChatTest {
     static final ChatCommand.LogIn LOG_IN = new ChatCommand.LogIn(1, 0x0102030405060708L, Optional.empty());
 
     static final LoginId LOGIN = new LoginId(1, new Position(305, 0), LOG_IN.secret());
@@ -63,11 +63,11 @@ class GoldenChatTest {
         return queries;
     }
 
-    static Stream<String> commandNames() {
+    public static Stream<String> commandNames() {
         return commands().keySet().stream();
     }
 
-    static Stream<String> queryNames() {
+    public static Stream<String> queryNames() {
         return queries().keySet().stream();
     }
 

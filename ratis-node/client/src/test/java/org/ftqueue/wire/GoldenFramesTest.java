@@ -39,15 +39,15 @@ import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** Every frame of the protocol is exactly the bytes of its golden file, in both directions. */
-class GoldenFramesTest {
-    static final UUID CLUSTER = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
+public class GoldenFramesTest {
+    public static final UUID CLUSTER = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
     private static final NodeId N1 = new NodeId("n1");
     private static final SessionId SESSION = new SessionId(new Position(5, 0));
     private static final QueueRef QUEUE = QueueRef.of(1);
     private static final byte[] SIZE = QueueOps.encode(new QueueCommand.Query.Size(QueueRef.of(Label.of("jobs"))));
     private static final byte[] NOTHING = new byte[0];
 
-    static Map<String, ClientFrame> clientFrames() {
+    public static Map<String, ClientFrame> clientFrames() {
         Map<String, ClientFrame> frames = new TreeMap<>();
         frames.put("hello", new ClientFrame.Hello(1, false, Optional.empty(), "doc"));
         frames.put("hello-node-link", new ClientFrame.Hello(1, true, Optional.of(CLUSTER), "node n2"));
@@ -120,7 +120,7 @@ class GoldenFramesTest {
                         "h:710" + number, "h:720" + number, Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
-    static Map<String, NodeFrame> nodeFrames() {
+    public static Map<String, NodeFrame> nodeFrames() {
         Map<String, NodeFrame> frames = new TreeMap<>();
         frames.put("welcome", new NodeFrame.Welcome(1, N1, Optional.of(CLUSTER), "demo", NodeLevels.FIRST));
         frames.put(
@@ -147,11 +147,11 @@ class GoldenFramesTest {
         return frames;
     }
 
-    static Stream<String> clientFrameNames() {
+    public static Stream<String> clientFrameNames() {
         return clientFrames().keySet().stream();
     }
 
-    static Stream<String> nodeFrameNames() {
+    public static Stream<String> nodeFrameNames() {
         return nodeFrames().keySet().stream();
     }
 
@@ -215,14 +215,14 @@ class GoldenFramesTest {
     }
 
     /** Type and body of the one frame in these bytes, its CRC32C checked. */
-    static WireReader body(byte[] frame) {
+    public static WireReader body(byte[] frame) {
         List<WireReader> bodies = new ArrayList<>();
         FrameAssemblerTest.holding(frame).drain(body -> bodies.add(new WireReader(body.rest())));
         assertThat(bodies).hasSize(1);
         return bodies.get(0);
     }
 
-    static QueueCommand push42() {
+    public static QueueCommand push42() {
         return new QueueCommand.Push(QUEUE, List.of(Item.of(42)));
     }
 

@@ -69,8 +69,8 @@ import org.ftqueue.wire.queue.SettingValues;
 import org.junit.jupiter.api.Test;
 
 /** Every command, query and reply is exactly the bytes of its golden file, in both directions. */
-class GoldenQueueTest {
-    static final QueueLimits SMALL = new QueueLimits(10, 100, 1000);
+public class GoldenQueueTest {
+    public static final QueueLimits SMALL = new QueueLimits(10, 100, 1000);
     private static final Label JOBS = Label.of("jobs");
     private static final QueueRef BY_ID = QueueRef.of(1);
     private static final QueueRef BY_LABEL = QueueRef.of(JOBS);
@@ -90,7 +90,7 @@ class GoldenQueueTest {
             new Endpoints("h:7101", "h:7201", Optional.of("h:7401"), Optional.of("h:7501"), Optional.of("h:7301")));
     private static final Member N2 = GoldenFramesTest.member(2, 2);
 
-    static Map<String, QueueCommand> commands() {
+    public static Map<String, QueueCommand> commands() {
         Map<String, QueueCommand> commands = new TreeMap<>();
         commands.put("command-create", new QueueCommand.Create(JOBS));
         commands.put("command-destroy", new QueueCommand.Destroy(BY_ID, true));
@@ -265,11 +265,11 @@ class GoldenQueueTest {
         return queries;
     }
 
-    static Stream<String> commandNames() {
+    public static Stream<String> commandNames() {
         return commands().keySet().stream();
     }
 
-    static Stream<String> queryNames() {
+    public static Stream<String> queryNames() {
         return queries().keySet().stream();
     }
 

@@ -43,7 +43,7 @@ public final class CausalConfigFile {
         return Overrides.isVariable(CausalKeys.FILE, name);
     }
 
-    static EffectiveCausal parse(String file, String yaml, Overrides overrides) {
+    public static EffectiveCausal parse(String file, String yaml, Overrides overrides) {
         return new CausalRecords(Settings.parse(CausalKeys.FILE, file, yaml, overrides)).make();
     }
 

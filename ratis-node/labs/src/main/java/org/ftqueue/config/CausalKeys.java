@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.ftqueue.config.ConfigKey.Section;
 
 /** The declaration of all keys of the file of a run of causal data centres, as {@link ConfigKeys} is for a cluster's. */
-final class CausalKeys {
+public final class CausalKeys {
     private static final int MAX_KEY_BYTES = 255;
 
     static final ConfigKey<String> RUN = required(
@@ -58,7 +58,7 @@ final class CausalKeys {
             "The key that must have a value before a write of KEY is shown, in every data centre.");
 
     /** In the order of the file. */
-    static final ConfigSchema FILE = new ConfigSchema(
+    public static final ConfigSchema FILE = new ConfigSchema(
             List.of(RUN, SEED, ID, HOST, BIND, PORT, DELAY, PREREQUISITE), Section.DATA_CENTRES, ID, "data centre");
 
     static final NumberedEntries DATA_CENTRES = new NumberedEntries(FILE.entry(), 1, ID, HOST, BIND, PORT);

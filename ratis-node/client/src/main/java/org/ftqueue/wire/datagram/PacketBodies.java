@@ -10,7 +10,7 @@ import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
 /** What stands between header and CRC32C, packet by packet. */
-final class PacketBodies {
+public final class PacketBodies {
     /** The high bit of the machine of a local read. */
     private static final int WANTS_DETAILS = 0x80;
 
@@ -251,11 +251,11 @@ final class PacketBodies {
 
     // ---- shared parts
 
-    static void address(WireWriter out, ReplyAddress address) {
+    public static void address(WireWriter out, ReplyAddress address) {
         out.u64(address.high()).u64(address.low()).u16(address.port());
     }
 
-    static ReplyAddress address(WireReader in) {
+    public static ReplyAddress address(WireReader in) {
         return new ReplyAddress(in.i64("address"), in.i64("address"), in.u16("port"));
     }
 

@@ -1,7 +1,7 @@
 package org.ftqueue.wire.datagram;
 
 /** The packets by their code on the wire, the frequent ones first. Codes must never change. */
-enum PacketType {
+public enum PacketType {
     DATA(1, Packet.Data.class, Sender.ANYBODY),
     ORDER(2, Packet.Order.class, Sender.MEMBER),
     REPLY(3, Packet.Reply.class, Sender.MEMBER),
@@ -54,11 +54,11 @@ enum PacketType {
         this.sender = sender;
     }
 
-    int code() {
+    public int code() {
         return code;
     }
 
-    Class<? extends Packet> packet() {
+    public Class<? extends Packet> packet() {
         return packet;
     }
 
@@ -76,7 +76,7 @@ enum PacketType {
     }
 
     /** Null if there is none. */
-    static PacketType ofCode(int code) {
+    public static PacketType ofCode(int code) {
         return code >= 1 && code <= ALL.length ? ALL[code - 1] : null;
     }
 }

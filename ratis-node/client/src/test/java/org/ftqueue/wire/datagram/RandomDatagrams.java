@@ -12,11 +12,11 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.Position;
 
 /** Valid datagrams of every type, with small and extreme values in every field. */
-final class RandomDatagrams {
+public final class RandomDatagrams {
     private final Random random;
     private final int group;
 
-    RandomDatagrams(Random random, int group) {
+    public RandomDatagrams(Random random, int group) {
         this.random = random;
         this.group = group;
     }
@@ -25,7 +25,7 @@ final class RandomDatagrams {
         return next(one(PacketType.values()));
     }
 
-    Datagram next(PacketType type) {
+    public Datagram next(PacketType type) {
         boolean client = switch (type.sender()) {
             case MEMBER -> false;
             case CLIENT, STRANGER -> true;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Prepares one follower for a snapshot. Its chunks are copied on a thread of their own, so that the appender goes on sending
  * heartbeats. Confined to the appender's thread; no method blocks.
  */
-final class CatchUp {
+public final class CatchUp {
     private static final long RETRY_MILLIS = 1_000;
     private static final long LOOK_MILLIS = 100;
 
@@ -38,10 +38,10 @@ final class CatchUp {
     private String lastFailure = "";
 
     /** A snapshot that may be sent now, and its open file. Valid until {@link #end}. */
-    record Ready(SnapshotInfo snapshot, SnapshotParts parts) {}
+    public record Ready(SnapshotInfo snapshot, SnapshotParts parts) {}
 
     /** @param term in which this node became the leader */
-    CatchUp(LogAppender appender, long term, PeerServices services, EventLog events) {
+    public CatchUp(LogAppender appender, long term, PeerServices services, EventLog events) {
         this.appender = appender;
         this.term = term;
         this.services = services;
@@ -49,7 +49,7 @@ final class CatchUp {
     }
 
     /** Returns whether an attempt has begun and {@link #end} has not been called. */
-    boolean isUnderWay() {
+    public boolean isUnderWay() {
         return attempt != null;
     }
 
@@ -59,8 +59,7 @@ final class CatchUp {
      * @param reached whether the follower answers heartbeats
      * @return null while the snapshot cannot be sent yet
      */
-    @Nullable
-    Ready poll(boolean reached) {
+    public @Nullable Ready poll(boolean reached) {
         Attempt current = attempt;
         if (current == null) {
             if (reached) {
@@ -87,7 +86,7 @@ final class CatchUp {
     }
 
     /** Releases the snapshot and its chunks, or stops the copying. The log stays pinned for a snapshot that was ready. */
-    void end() {
+    public void end() {
         if (attempt != null) {
             attempt.ended = true;
             attempt.thread.interrupt();

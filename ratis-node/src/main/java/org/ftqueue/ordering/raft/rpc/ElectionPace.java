@@ -47,7 +47,7 @@ public final class ElectionPace {
         parameters.put(KEY, this, ElectionPace.class);
     }
 
-    static ElectionPace of(Parameters parameters) {
+    public static ElectionPace of(Parameters parameters) {
         return Optional.ofNullable(parameters.get(KEY, ElectionPace.class)).orElseGet(() -> new ElectionPace(() -> 0));
     }
 

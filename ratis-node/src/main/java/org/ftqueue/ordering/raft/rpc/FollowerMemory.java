@@ -9,7 +9,7 @@ import org.ftqueue.observe.EventLog;
  * Notices that a follower has lost entries that it had acknowledged to this leader, warns, and has them sent again. Ratis would wait for
  * the next entry. One for each appender. Thread-safe.
  */
-final class FollowerMemory {
+public final class FollowerMemory {
     private final FollowerInfo follower;
     private final EventLog events;
 
@@ -19,13 +19,13 @@ final class FollowerMemory {
     private long firstCall;
     private long reported = -1;
 
-    FollowerMemory(FollowerInfo follower, EventLog events) {
+    public FollowerMemory(FollowerInfo follower, EventLog events) {
         this.follower = follower;
         this.events = events;
     }
 
     /** Call it before entries or a heartbeat are sent. Replies to earlier calls may be older than the acknowledgement. */
-    synchronized void sends(long callId) {
+    public synchronized void sends(long callId) {
         if (follower.getMatchIndex() != acknowledged) {
             acknowledged = follower.getMatchIndex();
             firstCall = callId;
@@ -33,7 +33,7 @@ final class FollowerMemory {
     }
 
     /** Call it after the appender has handled the reply. A follower that has purged the previous entry has also committed it. */
-    synchronized void replied(AppendEntriesReplyProto reply) {
+    public synchronized void replied(AppendEntriesReplyProto reply) {
         long next = reply.getNextIndex();
         if (reply.getResult() != AppendResult.INCONSISTENCY
                 || reply.getServerReply().getCallId() < firstCall

@@ -19,26 +19,26 @@ import org.ftqueue.env.InputBudget;
  * Calls and their answers on a connection: {@code [u32 length of what follows][u8 kind][content]}. An
  * answer is of the kind of its call, or a {@link #REFUSAL}. One thread at a time reads, and one writes.
  */
-final class Frames {
-    static final int VOTE = 1;
-    static final int APPEND = 2;
-    static final int INSTALL = 3;
-    static final int ELECT = 4;
+public final class Frames {
+    public static final int VOTE = 1;
+    public static final int APPEND = 2;
+    public static final int INSTALL = 3;
+    public static final int ELECT = 4;
 
     /** Asks for the end of the log, of a node that has lost its leader; any other node refuses. */
-    static final int LAST = 5;
+    public static final int LAST = 5;
 
     /** Its content is the reason, in UTF-8. */
-    static final int REFUSAL = 0;
+    public static final int REFUSAL = 0;
 
     /** As a refusal, of the caller itself, whatever it asks. */
-    static final int NOT_ADMITTED = 6;
+    public static final int NOT_ADMITTED = 6;
 
     /** One of the {@link PeerMessages}. */
-    static final int MESSAGE = 7;
+    public static final int MESSAGE = 7;
 
     /** Entries that go together take 4 MiB at most, a part of a snapshot one. */
-    static final int MAX_BYTES = 16 << 20;
+    public static final int MAX_BYTES = 16 << 20;
 
     private static final int HEADER_BYTES = 5;
     private static final int BUFFER_BYTES = 1 << 16;
@@ -51,14 +51,14 @@ final class Frames {
     private SoftReference<byte[]> longContent = new SoftReference<>(null);
 
     /** @param content valid until the next one is read */
-    record Frame(int kind, ByteBuffer content) {
-        String text() {
+    public record Frame(int kind, ByteBuffer content) {
+        public String text() {
             return StandardCharsets.UTF_8.decode(content.duplicate()).toString();
         }
     }
 
     /** What came cannot be a frame. */
-    static final class StrangerException extends IOException {
+    public static final class StrangerException extends IOException {
         private static final long serialVersionUID = 1;
 
         StrangerException(int length) {
@@ -66,7 +66,7 @@ final class Frames {
         }
     }
 
-    Frames(Socket socket) throws IOException {
+    public Frames(Socket socket) throws IOException {
         this(socket, socket.getInputStream(), socket.getOutputStream());
     }
 
@@ -78,7 +78,7 @@ final class Frames {
     }
 
     /** Long entries go out as they lie in memory, all that is short in one piece: each write wakes the reader. */
-    void write(int kind, MessageLite message) throws IOException {
+    public void write(int kind, MessageLite message) throws IOException {
         int size = message.getSerializedSize();
         if (size <= BUFFER_BYTES) {
             // Not through a stream, which writes early when a string might not fit into what is left of its buffer.
@@ -93,7 +93,7 @@ final class Frames {
         frame.flush();
     }
 
-    void refuse(String why) throws IOException {
+    public void refuse(String why) throws IOException {
         write(REFUSAL, why);
     }
 
@@ -117,7 +117,7 @@ final class Frames {
      * @throws EOFException if the other side closed the connection
      * @throws StrangerException if the other side is no node
      */
-    Frame read() throws IOException {
+    public Frame read() throws IOException {
         int length = in.readInt();
         if (length < 1 || length > MAX_BYTES) {
             throw new StrangerException(length);

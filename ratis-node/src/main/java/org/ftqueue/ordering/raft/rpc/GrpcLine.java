@@ -18,7 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 
 /** Carries {@code PeerMessages} as one more method of Ratis' gRPC server. */
-final class GrpcLine implements PeerLine {
+public final class GrpcLine implements PeerLine {
     private static final String SERVICE = "ftqueue.Peers";
 
     static final MethodDescriptor<RaftRpcRequestProto, BytesValue> METHOD = MethodDescriptor.newBuilder(
@@ -33,7 +33,7 @@ final class GrpcLine implements PeerLine {
     private final ManagedChannel channel;
 
     /** Connects with the first call. Blocks and fails as {@link PeerSecurity#speaksTls} does. */
-    GrpcLine(RaftPeer peer, PeerSecurity security) throws IOException {
+    public GrpcLine(RaftPeer peer, PeerSecurity security) throws IOException {
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget(peer.getAddress())
                 .proxyDetector(target -> null)
                 .directExecutor();

@@ -40,11 +40,11 @@ import org.apache.ratis.util.LifeCycle;
  * A view of a server in which appends, votes and snapshots go to {@link PeerCalls}, and all other calls to the server. It overrides the
  * default methods too, which would otherwise hide those of the server. Thread-safe.
  */
-final class GuardedServer implements RaftServer {
+public final class GuardedServer implements RaftServer {
     private final RaftServer server;
     private final PeerCalls guard;
 
-    GuardedServer(RaftServer server, PeerCalls guard) {
+    public GuardedServer(RaftServer server, PeerCalls guard) {
         this.server = server;
         this.guard = guard;
     }

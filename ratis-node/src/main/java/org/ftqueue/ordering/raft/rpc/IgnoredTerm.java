@@ -11,18 +11,18 @@ import org.ftqueue.observe.EventLog;
  * Makes a leader step down for the higher term of a follower that has not caught up. Ratis ignores that term, so the follower would
  * refuse this leader for ever, and its addition would never end. One for each appender. Thread-safe.
  */
-final class IgnoredTerm {
+public final class IgnoredTerm {
     private final LogAppender appender;
     private final EventLog events;
     private final AtomicBoolean adopted = new AtomicBoolean();
 
-    IgnoredTerm(LogAppender appender, EventLog events) {
+    public IgnoredTerm(LogAppender appender, EventLog events) {
         this.appender = appender;
         this.events = events;
     }
 
     /** Takes the term of a reply that refuses this leader. Does not block, since stepping down waits for the appenders. */
-    void heard(long term) {
+    public void heard(long term) {
         RaftServer.Division leader = appender.getServer();
         if (appender.getLeaderState().isFollowerBootstrapping(appender.getFollower())
                 && term > leader.getInfo().getCurrentTerm()

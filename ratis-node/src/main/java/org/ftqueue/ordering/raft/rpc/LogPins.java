@@ -80,12 +80,12 @@ public final class LogPins {
     }
 
     /** Keeps the entries after the snapshot for the appender's follower. */
-    void pin(LogAppender appender, long snapshotIndex) {
+    public void pin(LogAppender appender, long snapshotIndex) {
         pins.put(appender.getFollowerId(), new Pin(appender, snapshotIndex));
     }
 
     /** Keeps nothing for this follower any more. */
-    void release(RaftPeerId follower) {
+    public void release(RaftPeerId follower) {
         pins.remove(follower);
     }
 

@@ -6,9 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** Limits the connections to the Raft port whose callers have not proved yet that they are members. Thread-safe. */
-final class Newcomers {
+public final class Newcomers {
     /** The time that a caller has for the proof. */
-    static final int PROOF_MILLIS = 5_000;
+    public static final int PROOF_MILLIS = 5_000;
 
     /** More than the nodes of a cluster open at once. */
     private static final int MAX_CONNECTIONS = 32;
@@ -17,7 +17,7 @@ final class Newcomers {
     private final Set<Closeable> connections = new LinkedHashSet<>();
 
     /** Adds a connection, and closes the oldest if there are too many: a member needs little time. */
-    synchronized void add(Closeable connection) throws IOException {
+    public synchronized void add(Closeable connection) throws IOException {
         connections.add(connection);
         if (connections.size() > MAX_CONNECTIONS) {
             Closeable oldest = connections.iterator().next();
@@ -27,7 +27,7 @@ final class Newcomers {
     }
 
     /** Forgets a connection that is admitted or closed. */
-    synchronized void remove(Closeable connection) {
+    public synchronized void remove(Closeable connection) {
         connections.remove(connection);
     }
 }

@@ -22,14 +22,14 @@ public final class Participants {
         return hasAcknowledged(node.toByteString()) || heard.contains(node.toByteString());
     }
 
-    void add(ByteString node) {
+    public void add(ByteString node) {
         if (!heard.contains(node)) {
             heard.add(node);
         }
     }
 
     /** Watches a follower of a new term for its first acknowledgement. */
-    void watch(FollowerInfo follower) {
+    public void watch(FollowerInfo follower) {
         ByteString id = follower.getId().toByteString();
         if (hasAcknowledged(id)) {
             add(id);
@@ -38,7 +38,7 @@ public final class Participants {
     }
 
     /** Returns whether the follower has acknowledged an entry in the last term that this node led. */
-    boolean hasAcknowledged(ByteString id) {
+    public boolean hasAcknowledged(ByteString id) {
         FollowerInfo follower = followers.get(id);
         return follower != null && follower.getMatchIndex() >= 0;
     }

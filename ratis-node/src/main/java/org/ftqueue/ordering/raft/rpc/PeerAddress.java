@@ -11,11 +11,11 @@ import org.ftqueue.env.LinkFaults;
 import org.ftqueue.env.NameResolver;
 
 /** The addresses of nodes as Ratis keeps them: {@code host:port}. */
-final class PeerAddress {
+public final class PeerAddress {
     private PeerAddress() {}
 
     /** Looks the name up in advance: when a leader has to be elected, the name service may be away as well. */
-    static void expect(String address) {
+    public static void expect(String address) {
         NameResolver.system().addresses(HostAndPort.parse(address).host());
     }
 
@@ -29,7 +29,7 @@ final class PeerAddress {
      * Whether nobody is there any more: the connection is refused, or accepted by something in between and closed at once.
      * A node keeps it open and says nothing. Takes {@code millis} once more than {@link #connect}.
      */
-    static boolean isDeserted(String address, int millis) {
+    public static boolean isDeserted(String address, int millis) {
         try (Socket socket = connect(address, millis).socket()) {
             socket.setSoTimeout(millis);
             return hangsUp(socket);

@@ -13,7 +13,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 
 /** The three requests of the Raft protocol, as a transport passes them to Ratis. Any thread may call, several at once. */
-interface PeerCalls {
+public interface PeerCalls {
     /** Appends entries, or takes a heartbeat. Does not wait for the disk; the result does. */
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException;
 

@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
  * Calls one other node and waits for its answer. Log and snapshots go over a connection that stays, and while they do, heartbeats
  * go over another; whatever else there is opens one of its own. An interrupt ends a call and its connection. Thread-safe.
  */
-final class PeerClient implements Closeable {
+public final class PeerClient implements Closeable {
     /** Added to the timeout of a question on a new connection, whose user the other node looks up first. */
     private static final int USER_CHECK_MILLIS = 50;
 
@@ -30,7 +30,7 @@ final class PeerClient implements Closeable {
     private volatile boolean closed;
 
     /** @param connectMillis after which a node that cannot be reached is given up for now */
-    PeerClient(RaftPeer peer, PeerSecurity security, int connectMillis) {
+    public PeerClient(RaftPeer peer, PeerSecurity security, int connectMillis) {
         this.peer = peer.getId();
         this.security = security;
         this.address = peer.getAddress();
@@ -39,7 +39,7 @@ final class PeerClient implements Closeable {
     }
 
     /** Over the connection that stays. */
-    <A> A send(int kind, MessageLite call, Parser<A> answers, int patienceMillis) throws IOException {
+    public <A> A send(int kind, MessageLite call, Parser<A> answers, int patienceMillis) throws IOException {
         return log.call(kind, call, answers, patienceMillis);
     }
 

@@ -35,7 +35,8 @@ public final class PeerSecurity {
     /** Between its messages. The first handshakes of a process take the longest. */
     private static final int HANDSHAKE_MILLIS = 3_000;
 
-    static final String NO_TLS = "the nodes of this cluster speak TLS, and this one does not: give it a certificate";
+    public static final String NO_TLS =
+            "the nodes of this cluster speak TLS, and this one does not: give it a certificate";
 
     private static final String KEY = "ftq.security";
 
@@ -46,7 +47,7 @@ public final class PeerSecurity {
     private final Map<Admission.Ticket, BooleanSupplier> tickets = new ConcurrentHashMap<>();
 
     /** What a caller may say. */
-    static final class Admitted {
+    public static final class Admitted {
         private final Frames frames;
         private final Optional<String> node;
 
@@ -55,7 +56,7 @@ public final class PeerSecurity {
             this.node = node;
         }
 
-        Frames frames() {
+        public Frames frames() {
             return frames;
         }
 
@@ -64,7 +65,7 @@ public final class PeerSecurity {
          *
          * @throws IOException if it speaks for another node
          */
-        <M extends Message> M requireOwn(M request) throws IOException {
+        public <M extends Message> M requireOwn(M request) throws IOException {
             if (node.isPresent()) {
                 requireSender(node.get(), request);
             }
@@ -73,7 +74,7 @@ public final class PeerSecurity {
     }
 
     /** An open connection to another node. */
-    record Link(SocketChannel channel, Frames frames, boolean secured) {}
+    public record Link(SocketChannel channel, Frames frames, boolean secured) {}
 
     /** Creates one that takes plain connections from every user. */
     public PeerSecurity(Optional<Tls> tls) {
@@ -90,21 +91,21 @@ public final class PeerSecurity {
         parameters.put(KEY, this, PeerSecurity.class);
     }
 
-    static PeerSecurity of(Parameters parameters) {
+    public static PeerSecurity of(Parameters parameters) {
         return Optional.ofNullable(parameters.get(KEY, PeerSecurity.class))
                 .orElseGet(() -> new PeerSecurity(Optional.empty()));
     }
 
     /** Whether callers are checked, by certificate or by user. A new connection then takes milliseconds. */
-    boolean isStrict() {
+    public boolean isStrict() {
         return tls.isPresent() || users.checks();
     }
 
-    LocalUsers users() {
+    public LocalUsers users() {
         return users;
     }
 
-    Optional<Tls> tls() {
+    public Optional<Tls> tls() {
         return tls;
     }
 
@@ -115,7 +116,7 @@ public final class PeerSecurity {
      *
      * @throws IOException if it may say nothing here; it has been told so if it listens
      */
-    Admitted admit(Socket caller) throws IOException {
+    public Admitted admit(Socket caller) throws IOException {
         if (tls.isEmpty()) {
             return plain(caller, new Frames(caller));
         }
@@ -169,7 +170,7 @@ public final class PeerSecurity {
     }
 
     /** Keeps the ticket of a connection until that is closed, and returns who is at its other end. */
-    Caller watch(BooleanSupplier isClosed, Admission.Ticket ticket) {
+    public Caller watch(BooleanSupplier isClosed, Admission.Ticket ticket) {
         tickets.forEach((earlier, closed) -> {
             if (closed.getAsBoolean()) {
                 tickets.remove(earlier);
@@ -181,7 +182,7 @@ public final class PeerSecurity {
     }
 
     /** Reports a caller's failed handshake, unless either side only hung up. */
-    void handshakeFailed(SocketAddress caller, Throwable failure) {
+    public void handshakeFailed(SocketAddress caller, Throwable failure) {
         if (!isGivenUp(failure) && !isHungUp(failure)) {
             tls.orElseThrow().report(caller, "the TLS handshake of a node failed: " + failure.getMessage());
         }
@@ -214,7 +215,7 @@ public final class PeerSecurity {
      *
      * @throws IOException if it cannot be reached, or is another node than it should be
      */
-    Link connect(String address, RaftPeerId peer, int withinMillis) throws IOException {
+    public Link connect(String address, RaftPeerId peer, int withinMillis) throws IOException {
         SocketChannel channel = PeerAddress.connect(address, withinMillis);
         try {
             if (tls.isEmpty()) {
@@ -247,7 +248,7 @@ public final class PeerSecurity {
     }
 
     /** Returns whether calls to this node use TLS. In the mode {@code optional} it connects to find out, and so it can block and fail. */
-    boolean speaksTls(RaftPeer peer) throws IOException {
+    public boolean speaksTls(RaftPeer peer) throws IOException {
         if (tls.filter(Tls::isOptional).isEmpty()) {
             return tls.isPresent();
         }
@@ -257,7 +258,7 @@ public final class PeerSecurity {
     }
 
     /** The node at the other end does not admit this one. */
-    void notAdmitted(String address, String why) {
+    public void notAdmitted(String address, String why) {
         String line = "node at " + address + " does not admit this node: " + why;
         tls.ifPresentOrElse(here -> here.report(line), () -> users.report(line));
     }
@@ -274,7 +275,7 @@ public final class PeerSecurity {
                 || find(failure, SocketException.class).isPresent();
     }
 
-    static <T extends Throwable> Optional<T> find(Throwable failure, Class<T> type) {
+    public static <T extends Throwable> Optional<T> find(Throwable failure, Class<T> type) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (type.isInstance(each)) {
                 return Optional.of(type.cast(each));
@@ -284,7 +285,7 @@ public final class PeerSecurity {
     }
 
     /** Fails unless the node that answers is the one that was called. The mode {@code optional} does not then call it without TLS. */
-    static void requireCalled(Caller node, RaftPeerId called) throws CertificateException {
+    public static void requireCalled(Caller node, RaftPeerId called) throws CertificateException {
         try {
             requireNode(node.name(), called);
         } catch (IOException e) {
@@ -293,7 +294,7 @@ public final class PeerSecurity {
     }
 
     /** Fails unless the request names the node with this certificate as its sender. */
-    static void requireSender(String certified, Object request) throws IOException {
+    public static void requireSender(String certified, Object request) throws IOException {
         requireNode(
                 certified,
                 RaftPeerId.valueOf(RequestHeader.of(request).orElseThrow().getRequestorId()));

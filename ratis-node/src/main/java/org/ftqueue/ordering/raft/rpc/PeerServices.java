@@ -56,12 +56,12 @@ public record PeerServices(
         parameters.put(KEY, this, PeerServices.class);
     }
 
-    static PeerServices of(Parameters parameters) {
+    public static PeerServices of(Parameters parameters) {
         return Optional.ofNullable(parameters.get(KEY, PeerServices.class)).orElseGet(PeerServices::none);
     }
 
     /** Answers a call that {@link RecipientCheck} has let pass. Blocks. */
-    BytesValue answer(RaftRpcRequestProto call) throws IOException {
+    public BytesValue answer(RaftRpcRequestProto call) throws IOException {
         return BytesValue.of(messages.answer(call, RequestHeader.message(call)));
     }
 }

@@ -44,7 +44,7 @@ public final class RaftRuleCheck implements PeerCalls {
     private final ConfigurationRule configurations;
 
     /** @param violations gets a description of each violation before the message leaves, on the thread of that message */
-    RaftRuleCheck(RaftServer server, Consumer<String> violations) {
+    public RaftRuleCheck(RaftServer server, Consumer<String> violations) {
         this.server = server;
         this.votes = new VoteRule(violations);
         this.terms = new TermRule(violations);
@@ -54,7 +54,7 @@ public final class RaftRuleCheck implements PeerCalls {
     }
 
     /** Returns a check of the server if {@link #PROPERTY} is set. */
-    static Optional<RaftRuleCheck> ifWanted(RaftServer server, EventLog events) {
+    public static Optional<RaftRuleCheck> ifWanted(RaftServer server, EventLog events) {
         if (!Boolean.getBoolean(PROPERTY)) {
             return Optional.empty();
         }
@@ -67,7 +67,7 @@ public final class RaftRuleCheck implements PeerCalls {
     }
 
     /** Records the reply to a vote request of this node. */
-    void voteAnswered(RequestVoteRequestProto request, RequestVoteReplyProto reply) {
+    public void voteAnswered(RequestVoteRequestProto request, RequestVoteReplyProto reply) {
         if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
             candidates.received(
                     reply.getTerm(), reply.getServerReply().getReplyId().toStringUtf8());
@@ -75,7 +75,7 @@ public final class RaftRuleCheck implements PeerCalls {
     }
 
     /** Checks a node that gets an appender. The first one of a term comes before the members change in that term. */
-    void leads(RaftServer.Division division) {
+    public void leads(RaftServer.Division division) {
         // Without the monitor Ratis only replaces an appender, and the term may be over.
         if (Thread.holdsLock(division)) {
             long term = division.getInfo().getCurrentTerm();
@@ -87,7 +87,7 @@ public final class RaftRuleCheck implements PeerCalls {
     }
 
     /** Checks entries or a heartbeat of this node. */
-    void sends(AppendEntriesRequestProto request) {
+    public void sends(AppendEntriesRequestProto request) {
         configurations.sends(request.getEntriesList());
         candidates.sends(request.getLeaderTerm(), request.getEntriesList());
     }

@@ -14,7 +14,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
 import org.ftqueue.observe.EventLog;
 
 /** Everything that a transport exchanges with Ratis passes here: through the guards and, in tests, {@link RaftRuleCheck}. Thread-safe. */
-final class RatisBorder {
+public final class RatisBorder {
     private final RaftServer incoming;
     private final ElectionPace pace;
     private final VoteRounds rounds;
@@ -24,7 +24,7 @@ final class RatisBorder {
     private final Participants participants;
 
     /** Create one for each server. */
-    RatisBorder(RaftServer server, PeerServices services, ElectionPace pace, RecipientCheck self) {
+    public RatisBorder(RaftServer server, PeerServices services, ElectionPace pace, RecipientCheck self) {
         EventLog events = self.events();
         RaftServer ruled = RatisGuard.around(server, services);
         this.pace = pace;
@@ -38,23 +38,23 @@ final class RatisBorder {
     }
 
     /** Returns the server to which the transport passes the requests of other nodes. */
-    RaftServer incoming() {
+    public RaftServer incoming() {
         return incoming;
     }
 
     /** See {@link ElectionPace#extraMillis}. */
-    int extraElectionMillis() {
+    public int extraElectionMillis() {
         return Math.toIntExact(pace.extraMillis());
     }
 
     /** Returns the recipient of a request as this node's configuration has it; empty if it is no member. */
-    Optional<RaftPeer> member(RaftRpcRequestProto header) throws IOException {
+    public Optional<RaftPeer> member(RaftRpcRequestProto header) throws IOException {
         return Optional.ofNullable(
                 PeerCalls.division(incoming, header).getRaftConf().getPeer(RaftPeerId.valueOf(header.getReplyId())));
     }
 
     /** Asks for a vote or a pre-vote by calling {@code send}, unless an earlier election could still change the term. Blocks. */
-    RequestVoteReplyProto askForVote(
+    public RequestVoteReplyProto askForVote(
             RequestVoteRequestProto request, CheckedSupplier<RequestVoteReplyProto, IOException> send)
             throws IOException {
         ElectionThreads.awaitAtMost(1, PeerCalls.division(incoming, request.getServerRequest()));
@@ -69,7 +69,7 @@ final class RatisBorder {
     }
 
     /** Call it before an appender is created, and let its exception reach Ratis. */
-    void beforeAppender(RaftServer.Division leader, FollowerInfo follower) {
+    public void beforeAppender(RaftServer.Division leader, FollowerInfo follower) {
         elections.beforeAppender(leader);
         pace.elected();
         check.ifPresent(rules -> rules.leads(leader));
@@ -77,7 +77,7 @@ final class RatisBorder {
     }
 
     /** Returns the entries or the heartbeat as they must be sent: with the leader's terms, until the follower has acknowledged an entry. */
-    AppendEntriesRequestProto beforeSending(AppendEntriesRequestProto request) {
+    public AppendEntriesRequestProto beforeSending(AppendEntriesRequestProto request) {
         check.ifPresent(rules -> rules.sends(request));
         boolean matches =
                 participants.hasAcknowledged(request.getServerRequest().getReplyId());

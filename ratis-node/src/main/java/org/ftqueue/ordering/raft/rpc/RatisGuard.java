@@ -15,7 +15,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.ftqueue.ordering.raft.disk.TermAndVote;
 
 /** Sits between both transports and Ratis, and keeps the rules of Raft that Ratis 3.3.0 breaks. Thread-safe. */
-final class RatisGuard implements PeerCalls {
+public final class RatisGuard implements PeerCalls {
     private final RaftServer server;
     private final StallGate gate;
     private final Optional<ForkGuard> forks;
@@ -32,7 +32,7 @@ final class RatisGuard implements PeerCalls {
     }
 
     /** Returns the server as its transport must see it. Call it once for each server. */
-    static RaftServer around(RaftServer server, PeerServices services) {
+    public static RaftServer around(RaftServer server, PeerServices services) {
         return new RatisGuard(VotesAcrossChanges.around(server), services).before(server);
     }
 

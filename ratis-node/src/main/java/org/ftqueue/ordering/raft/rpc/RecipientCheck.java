@@ -49,7 +49,7 @@ public final class RecipientCheck {
         return parameters;
     }
 
-    static RecipientCheck of(Parameters parameters) {
+    public static RecipientCheck of(Parameters parameters) {
         return parameters.getNonNull(KEY, RecipientCheck.class);
     }
 
@@ -58,12 +58,12 @@ public final class RecipientCheck {
         return participants;
     }
 
-    EventLog events() {
+    public EventLog events() {
         return events;
     }
 
     /** A request of this node as it is to be sent. */
-    <M extends Message> M signed(M request) {
+    public <M extends Message> M signed(M request) {
         return signature
                 .get()
                 .map(id -> RequestHeader.withClusterId(request, id))
@@ -75,7 +75,7 @@ public final class RecipientCheck {
      *
      * @throws IOException that says why not
      */
-    <M> M requireMeant(M request) throws IOException {
+    public <M> M requireMeant(M request) throws IOException {
         Optional<RaftRpcRequestProto> header = RequestHeader.of(request);
         if (header.isPresent()) {
             requireMeant(header.get());

@@ -21,7 +21,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
  * What every request from node to node begins with: who sends it, to whom, and in which Raft group. The id of the cluster is
  * one field more, which Ratis does not know and passes on unread.
  */
-final class RequestHeader {
+public final class RequestHeader {
     private static final int CLUSTER_ID = 1_001;
     private static final int CLUSTER_ID_BYTES = 16;
 
@@ -86,7 +86,7 @@ final class RequestHeader {
     }
 
     /** Empty for what nodes do not send to each other. */
-    static Optional<RaftRpcRequestProto> of(Object message) {
+    public static Optional<RaftRpcRequestProto> of(Object message) {
         return kind(message).map(kind -> kind.headerOf(message));
     }
 
@@ -111,22 +111,22 @@ final class RequestHeader {
                 .build();
     }
 
-    static RaftRpcRequestProto withMessage(RaftRpcRequestProto header, ByteString message) {
+    public static RaftRpcRequestProto withMessage(RaftRpcRequestProto header, ByteString message) {
         return with(header, MESSAGE, message);
     }
 
-    static RaftRpcRequestProto withTerms(RaftRpcRequestProto header, byte[] terms) {
+    public static RaftRpcRequestProto withTerms(RaftRpcRequestProto header, byte[] terms) {
         return with(header, TERMS, ByteString.copyFrom(terms));
     }
 
     /** Returns what {@link #withTerms} added; no bytes if there is nothing. */
-    static byte[] terms(RaftRpcRequestProto header) {
+    public static byte[] terms(RaftRpcRequestProto header) {
         List<ByteString> sent = header.getUnknownFields().getField(TERMS).getLengthDelimitedList();
         return (sent.isEmpty() ? ByteString.EMPTY : sent.get(0)).toByteArray();
     }
 
     /** Returns what {@link #withMessage} added; no bytes if there is nothing. */
-    static ByteString message(RaftRpcRequestProto header) {
+    public static ByteString message(RaftRpcRequestProto header) {
         List<ByteString> sent = header.getUnknownFields().getField(MESSAGE).getLengthDelimitedList();
         return sent.isEmpty() ? ByteString.EMPTY : sent.get(0);
     }

@@ -16,9 +16,9 @@ import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
 /** Reads a snapshot file as requests for one follower. Unlike Ratis' iterator it can be closed in mid-transfer. Not thread-safe. */
-final class SnapshotParts implements Closeable {
+public final class SnapshotParts implements Closeable {
     /** The last part of a snapshot is answered when all of it is loaded. */
-    static final int INSTALL_MILLIS = 120_000;
+    public static final int INSTALL_MILLIS = 120_000;
 
     private final RaftServer.Division leader;
     private final long term;
@@ -61,12 +61,12 @@ final class SnapshotParts implements Closeable {
     }
 
     /** Returns whether the last part has not been read yet. */
-    boolean hasNext() {
+    public boolean hasNext() {
         return !part.getSnapshotChunk().getDone();
     }
 
     /** Reads the next part from disk. */
-    InstallSnapshotRequestProto next() throws IOException {
+    public InstallSnapshotRequestProto next() throws IOException {
         FileChunkProto chunk = reader.readFileChunk(partBytes);
         part.getSnapshotChunkBuilder()
                 .setRequestIndex(count++)
