@@ -13,7 +13,8 @@
 
   <modules>
     <module>ratis-node/client</module>
-    <module>ratis-node</module>
+    <module>ratis-node/core</module>
+    <module>ratis-node/server</module>
     <module>ratis-node/labs</module>
     <module>ratis-node/testing</module>
     <module>ratis-node/outbox</module>
@@ -158,6 +159,11 @@
       <dependency>
         <groupId>org.ftqueue</groupId>
         <artifactId>ftqueue-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ftqueue</groupId>
+        <artifactId>ftqueue-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -516,9 +522,9 @@
               <configuration>
                 <target>
                   <copy todir="${project.build.directory}/generated-sources/version/org/ftqueue/${library.package}">
-                    <fileset file="../client/src/main/java/org/ftqueue/api/LibraryVersions.java"/>
+                    <fileset file="../client/src/main/java/org/ftqueue/internal/LibraryVersions.java"/>
                     <filterchain>
-                      <replacestring from="package org.ftqueue.api;" to="package org.ftqueue.${library.package};"/>
+                      <replacestring from="package org.ftqueue.internal;" to="package org.ftqueue.${library.package};"/>
                       <replacestring from="public " to=""/>
                     </filterchain>
                   </copy>
@@ -571,120 +577,14 @@
             <doclint>none</doclint>
             <quiet>true</quiet>
             <use>false</use>
-            <!-- The API of the four libraries. Their other public types are internal. JavadocIT compares this list with the manual. -->
+            <!-- The API of the four libraries. JavadocIT compares the pages with the manual. -->
             <sourceFileIncludes>
-              <include>org/ftqueue/api/package-info.java</include>
-              <include>org/ftqueue/api/AccessCommand.java</include>
-              <include>org/ftqueue/api/AccessGrant.java</include>
-              <include>org/ftqueue/api/AccessRules.java</include>
-              <include>org/ftqueue/api/AccountInfo.java</include>
-              <include>org/ftqueue/api/AccountPage.java</include>
-              <include>org/ftqueue/api/Attributes.java</include>
-              <include>org/ftqueue/api/BatchDefinition.java</include>
-              <include>org/ftqueue/api/BatchInfo.java</include>
-              <include>org/ftqueue/api/CallDigest.java</include>
-              <include>org/ftqueue/api/ChatCommand.java</include>
-              <include>org/ftqueue/api/ChatRules.java</include>
-              <include>org/ftqueue/api/Checkpoints.java</include>
-              <include>org/ftqueue/api/Diagnosis.java</include>
-              <include>org/ftqueue/api/Envelope.java</include>
-              <include>org/ftqueue/api/FTQueue.java</include>
-              <include>org/ftqueue/api/Fairness.java</include>
-              <include>org/ftqueue/api/GroupCommand.java</include>
-              <include>org/ftqueue/api/GroupHold.java</include>
-              <include>org/ftqueue/api/GroupInfo.java</include>
-              <include>org/ftqueue/api/GroupOverrides.java</include>
-              <include>org/ftqueue/api/HostAndPort.java</include>
-              <include>org/ftqueue/api/Identity.java</include>
-              <include>org/ftqueue/api/InboxPage.java</include>
-              <include>org/ftqueue/api/Item.java</include>
-              <include>org/ftqueue/api/ItemFilter.java</include>
-              <include>org/ftqueue/api/ItemId.java</include>
-              <include>org/ftqueue/api/ItemPage.java</include>
-              <include>org/ftqueue/api/ItemState.java</include>
-              <include>org/ftqueue/api/KeyInfo.java</include>
-              <include>org/ftqueue/api/Label.java</include>
-              <include>org/ftqueue/api/Lease.java</include>
-              <include>org/ftqueue/api/LeasedItem.java</include>
-              <include>org/ftqueue/api/LoginId.java</include>
-              <include>org/ftqueue/api/Machine.java</include>
-              <include>org/ftqueue/api/NamePattern.java</include>
-              <include>org/ftqueue/api/NodeId.java</include>
-              <include>org/ftqueue/api/Outcome.java</include>
-              <include>org/ftqueue/api/OutcomeUnknownException.java</include>
-              <include>org/ftqueue/api/PasswordRecipe.java</include>
-              <include>org/ftqueue/api/Position.java</include>
-              <include>org/ftqueue/api/Progress.java</include>
-              <include>org/ftqueue/api/PushOptions.java</include>
-              <include>org/ftqueue/api/Pushed.java</include>
-              <include>org/ftqueue/api/QueueCommand.java</include>
-              <include>org/ftqueue/api/QueueDetails.java</include>
-              <include>org/ftqueue/api/QueueLimits.java</include>
-              <include>org/ftqueue/api/QueueOptions.java</include>
-              <include>org/ftqueue/api/QueueOutcomes.java</include>
-              <include>org/ftqueue/api/QueuePage.java</include>
-              <include>org/ftqueue/api/QueueRef.java</include>
-              <include>org/ftqueue/api/QueueSettings.java</include>
-              <include>org/ftqueue/api/QueueTraffic.java</include>
-              <include>org/ftqueue/api/QueuedItem.java</include>
-              <include>org/ftqueue/api/Rate.java</include>
-              <include>org/ftqueue/api/Reason.java</include>
-              <include>org/ftqueue/api/RecentJobs.java</include>
-              <include>org/ftqueue/api/RejectedException.java</include>
-              <include>org/ftqueue/api/RejectionDetail.java</include>
-              <include>org/ftqueue/api/RequestId.java</include>
-              <include>org/ftqueue/api/Right.java</include>
-              <include>org/ftqueue/api/Rights.java</include>
-              <include>org/ftqueue/api/ScheduleDefinition.java</include>
-              <include>org/ftqueue/api/ScheduleInfo.java</include>
-              <include>org/ftqueue/api/Sent.java</include>
-              <include>org/ftqueue/api/SessionId.java</include>
-              <include>org/ftqueue/api/SessionInfo.java</include>
-              <include>org/ftqueue/api/StoredPassword.java</include>
-              <include>org/ftqueue/api/Timetable.java</include>
-              <include>org/ftqueue/api/UnavailableException.java</include>
-              <include>org/ftqueue/api/UserKey.java</include>
-              <include>org/ftqueue/api/UserName.java</include>
-              <include>org/ftqueue/client/package-info.java</include>
-              <include>org/ftqueue/client/Answer.java</include>
-              <include>org/ftqueue/client/Batches.java</include>
-              <include>org/ftqueue/client/ChatClient.java</include>
-              <include>org/ftqueue/client/ChatLogin.java</include>
-              <include>org/ftqueue/client/ClientOptions.java</include>
-              <include>org/ftqueue/client/FtqClient.java</include>
-              <include>org/ftqueue/client/Groups.java</include>
-              <include>org/ftqueue/client/InboxListener.java</include>
-              <include>org/ftqueue/client/JobInterruptedError.java</include>
-              <include>org/ftqueue/client/NodeAddress.java</include>
-              <include>org/ftqueue/client/PermanentFailureException.java</include>
-              <include>org/ftqueue/client/SettingsChange.java</include>
-              <include>org/ftqueue/client/Transaction.java</include>
-              <include>org/ftqueue/client/WorkHandler.java</include>
-              <include>org/ftqueue/client/WorkItem.java</include>
-              <include>org/ftqueue/client/WorkListener.java</include>
-              <include>org/ftqueue/client/WorkOptions.java</include>
-              <include>org/ftqueue/client/Worker.java</include>
-              <include>org/ftqueue/client/WorkerFaultException.java</include>
-              <include>org/ftqueue/tls/package-info.java</include>
-              <include>org/ftqueue/tls/AccessKey.java</include>
-              <include>org/ftqueue/tls/IdentityFile.java</include>
-              <include>org/ftqueue/tls/KeyFile.java</include>
-              <include>org/ftqueue/tls/PemSource.java</include>
-              <include>org/ftqueue/tls/Tls.java</include>
-              <include>org/ftqueue/tls/TlsFiles.java</include>
-              <include>org/ftqueue/outbox/package-info.java</include>
-              <include>org/ftqueue/outbox/Once.java</include>
-              <include>org/ftqueue/outbox/Outbox.java</include>
-              <include>org/ftqueue/outbox/OutboxRelay.java</include>
-              <include>org/ftqueue/spring/package-info.java</include>
-              <include>org/ftqueue/spring/FtqJson.java</include>
-              <include>org/ftqueue/spring/FtqQueue.java</include>
-              <include>org/ftqueue/spring/FtqSchedule.java</include>
-              <include>org/ftqueue/spring/FtqTemplate.java</include>
-              <include>org/ftqueue/spring/FtqWorker.java</include>
-              <include>org/ftqueue/testing/package-info.java</include>
-              <include>org/ftqueue/testing/FtqExtension.java</include>
-              <include>org/ftqueue/testing/InMemoryFtq.java</include>
+              <include>org/ftqueue/api/*.java</include>
+              <include>org/ftqueue/client/*.java</include>
+              <include>org/ftqueue/tls/*.java</include>
+              <include>org/ftqueue/outbox/*.java</include>
+              <include>org/ftqueue/spring/*.java</include>
+              <include>org/ftqueue/testing/*.java</include>
             </sourceFileIncludes>
             <!-- The internal types come from the jar. From their sources, the javadoc of JDK 17 crashes on a type inside a record. -->
             <additionalOptions>-sourcepath .</additionalOptions>

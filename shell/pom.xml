@@ -247,7 +247,7 @@
                 </copy>
                 <replace dir="${project.build.directory}/packaging/manual/docs" includes="**/*.md" encoding="UTF-8">
                   <replacefilter token="../../conf/" value="../conf/"/>
-                  <replacefilter token="../src/main/protobuf)" value="../proto)"/>
+                  <replacefilter token="../server/src/main/protobuf)" value="../proto)"/>
                   <replacefilter token="../../integration-tests/BENCHMARKS.md" value="BENCHMARKS.md"/>
                   <replacefilter token="../../integration-tests/FAULTS.md" value="FAULTS.md"/>
                   <replacefilter token="](../ratis-node/docs/" value="]("/>
@@ -287,6 +287,7 @@
                   </sequential>
                 </macrodef>
                 <library module="client" artifact="ftqueue-client"/>
+                <library module="core" artifact="ftqueue-core"/>
                 <library module="testing" artifact="ftqueue-test"/>
                 <library module="outbox" artifact="ftqueue-outbox"/>
                 <library module="spring" artifact="ftqueue-spring-boot-starter"/>

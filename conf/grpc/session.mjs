@@ -23,7 +23,7 @@ const FINAL_STATUSES = [
 const SESSION_LOST = ["SESSION_EXPIRED", "OUT_OF_ORDER", "REQUEST_ID_REUSED"];
 
 // Beside this file, in a package, or in a clone.
-const includeDirs = ["proto", "../../proto", "../../ratis-node/src/main/protobuf"]
+const includeDirs = ["proto", "../../proto", "../../ratis-node/server/src/main/protobuf"]
   .map((path) => fileURLToPath(new URL(path, import.meta.url)))
   .filter((path) => existsSync(path));
 if (includeDirs.length === 0) throw new Error("work.proto is missing; copy FTQueue's directory 'proto' beside session.mjs");

@@ -12,7 +12,7 @@
 
   <artifactId>ftqueue-labs</artifactId>
   <name>FTQueue laboratories</name>
-  <description>Causal data centres and logical clocks: to run, to break and to look at. A node needs nothing of them.</description>
+  <description>The UDP sequencer, causal data centres and logical clocks: to run, to break and to look at. A node needs nothing of them.</description>
 
   <properties>
     <!-- These tests compute, and each JVM has to warm up. -->
@@ -40,6 +40,13 @@
     <dependency>
       <groupId>org.ftqueue</groupId>
       <artifactId>ftqueue-client</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ftqueue</groupId>
+      <artifactId>ftqueue-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

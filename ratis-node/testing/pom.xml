@@ -18,33 +18,12 @@
     <library.phase>generate-sources</library.phase>
     <library.package>testing</library.package>
     <test.jvms>1</test.jvms>
-    <maven.source.excludeResources>true</maven.source.excludeResources>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.ftqueue</groupId>
-      <artifactId>ftqueue-client</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Its state machine is copied into this jar, so that users get nothing else of the node. -->
-      <groupId>org.ftqueue</groupId>
-      <artifactId>ratis-node</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
+      <artifactId>ftqueue-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -76,22 +55,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>../target/classes</directory>
-        <includes>
-          <include>org/ftqueue/api/**</include>
-          <include>org/ftqueue/client/InProcess*</include>
-          <include>org/ftqueue/edge/TimetableCheck*</include>
-          <include>org/ftqueue/edge/binary/ItemAwaits*</include>
-          <include>org/ftqueue/edge/binary/WaitFrames*</include>
-          <include>org/ftqueue/ordering/*.class</include>
-          <include>org/ftqueue/schedule/**</include>
-          <include>org/ftqueue/statemachine/**</include>
-          <include>org/ftqueue/wire/**</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -100,13 +63,6 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <classpathDependencyExcludes>org.ftqueue:ratis-node</classpathDependencyExcludes>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -27,14 +27,6 @@
       </excludes>
     </fileSet>
     <fileSet>
-      <!-- What an application puts on its class path, with netty, slf4j and nothing else of lib/. -->
-      <directory>../ratis-node/target</directory>
-      <outputDirectory>client</outputDirectory>
-      <includes>
-        <include>ratis-node-${project.version}-client.jar</include>
-      </includes>
-    </fileSet>
-    <fileSet>
       <directory>${project.build.directory}/packaging/maven</directory>
       <outputDirectory>maven</outputDirectory>
     </fileSet>
@@ -43,7 +35,7 @@
       <outputDirectory>python</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>../ratis-node/src/main/protobuf</directory>
+      <directory>../ratis-node/server/src/main/protobuf</directory>
       <outputDirectory>proto</outputDirectory>
     </fileSet>
     <fileSet>

@@ -14,8 +14,6 @@ import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.CallDigest;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
-import org.ftqueue.api.ClusterChange;
-import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.GroupCommand.PauseGroup;
@@ -38,7 +36,6 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
-import org.ftqueue.api.Member;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.PasswordRecipe;
@@ -61,11 +58,14 @@ import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.api.UserKey;
 import org.ftqueue.api.UserName;
-import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.internal.cluster.ClusterChange;
+import org.ftqueue.internal.cluster.Endpoints;
+import org.ftqueue.internal.cluster.Member;
+import org.ftqueue.internal.wire.AccessCodec;
+import org.ftqueue.internal.wire.ChatCodec;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.queue.QueueOps;
 
 /** Every frame, command and query of the binary server, in the name of a session and a login that do not exist. */
 final class BinaryMessages {

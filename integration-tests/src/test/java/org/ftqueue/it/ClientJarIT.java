@@ -2,14 +2,11 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
@@ -27,7 +24,7 @@ class ClientJarIT {
     void anApplicationRunsOnTheClientJarAndNetty() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         List<Path> classPath = new ArrayList<>(Distribution.ofSystemProperty().jars("netty-"));
-        classPath.add(clientJar());
+        classPath.addAll(Distribution.ofSystemProperty().jars("ftqueue-client-"));
         classPath.add(Path.of("target", "test-classes").toAbsolutePath());
         String nodes = cluster.addresses().stream().map(Object::toString).collect(Collectors.joining(","));
 
@@ -47,14 +44,5 @@ class ClientJarIT {
         assertThat(application.waitFor()).as(output).isZero();
         assertThat(output.lines()).containsExactly("top 42 size 2 id -1", "popped 42 -1", "destroyed 0");
         SCENARIO.conclude();
-    }
-
-    private static Path clientJar() throws IOException {
-        Path target = Path.of(System.getProperty("ftq.repository"), "ratis-node", "target");
-        try (Stream<Path> files = Files.list(target)) {
-            return files.filter(file -> file.getFileName().toString().endsWith("-client.jar"))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("no client jar in " + target));
-        }
     }
 }

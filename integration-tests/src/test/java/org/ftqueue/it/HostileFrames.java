@@ -16,11 +16,11 @@ import java.util.zip.CRC32C;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.harness.Waits;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 
 /** A client of the binary server that damages frames. Each is answered by a rejection, or by GOODBYE and the end. */
 final class HostileFrames implements HostilePeer {

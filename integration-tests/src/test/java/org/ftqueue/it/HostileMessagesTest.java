@@ -12,7 +12,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.grpc.v1.ChatGrpc;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.WorkGrpc;
-import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.internal.wire.ClientFrame;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

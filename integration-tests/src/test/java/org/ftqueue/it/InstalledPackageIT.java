@@ -147,7 +147,8 @@ class InstalledPackageIT {
     void thePackageNamesTheLicenceOfEveryLibrary() throws Exception {
         Distribution distribution = Distribution.ofSystemProperty();
         String licences = Files.readString(distribution.home().resolve("licences.txt"));
-        List<String> own = List.of("ftqueue-client-", "ftqueue-labs-", "ftqueue-outbox-", "ratis-node-", "shell-");
+        List<String> own = List.of(
+                "ftqueue-client-", "ftqueue-core-", "ftqueue-labs-", "ftqueue-outbox-", "ratis-node-", "shell-");
 
         assertThat(distribution.jars(""))
                 .map(jar -> jar.getFileName().toString())

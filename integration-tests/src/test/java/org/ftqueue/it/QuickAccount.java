@@ -9,7 +9,7 @@ import org.ftqueue.api.PasswordRecipe;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.env.PasswordHashing;
+import org.ftqueue.internal.env.PasswordHashing;
 
 /** An account whose password is quickly hashed: with the usual recipe every try takes about a second of a processor. */
 final class QuickAccount {

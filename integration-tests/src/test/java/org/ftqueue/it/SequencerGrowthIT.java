@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import org.ftqueue.config.MemberConfig;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.TestGroup;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.ftqueue.lab.sequencer.config.MemberConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -14,12 +14,12 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.harness.Waits;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
+import org.ftqueue.internal.wire.queue.QueueOps;
 
 /** Pushes the longest item there is over a thin line. */
 final class SlowClient implements AutoCloseable {

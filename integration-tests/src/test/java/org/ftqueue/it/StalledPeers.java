@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.WireWriter;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.WireWriter;
 
 /** Connections to one listener that stop in the middle of a long message. For one thread. */
 final class StalledPeers implements AutoCloseable {

@@ -14,33 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.ftqueue.client.ChatClient;
-import org.ftqueue.client.ClusterAdmin;
-import org.ftqueue.client.ClusterProbe;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.MemberProbe;
-import org.ftqueue.client.RelayAccess;
-import org.ftqueue.client.RemoteWork;
-import org.ftqueue.client.RemoteWorker;
-import org.ftqueue.client.StateReader;
 import org.ftqueue.client.Worker;
-import org.ftqueue.wire.queue.SettingEffects;
+import org.ftqueue.internal.wire.queue.SettingEffects;
+import org.ftqueue.internal.worker.RelayAccess;
+import org.ftqueue.internal.worker.RemoteWork;
 import org.junit.jupiter.api.Test;
 
 /** The client jar holds only classes that a client can reach. */
 class ClientJarTest {
     /** The classes that a program starts from. */
     private static final List<Class<?>> ENTRY_POINTS = List.of(
-            FtqClient.class,
-            ChatClient.class,
-            Worker.class,
-            ClusterAdmin.class,
-            ClusterProbe.class,
-            MemberProbe.class,
-            StateReader.class,
-            RelayAccess.class,
-            RemoteWork.class,
-            RemoteWorker.class,
-            SettingEffects.class);
+            FtqClient.class, ChatClient.class, Worker.class, RelayAccess.class, RemoteWork.class, SettingEffects.class);
 
     @Test
     void everyClassIsReachedFromAnEntryPoint() {
@@ -55,7 +40,7 @@ class ClientJarTest {
         }
 
         assertThat(unreached.keySet())
-                .as("no client uses these classes; move them to ratis-node, in the same package")
+                .as("no client uses these classes; move them to the module that does")
                 .allMatch(name -> name.endsWith(".package-info"));
     }
 

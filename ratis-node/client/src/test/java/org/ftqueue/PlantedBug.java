@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import javax.tools.ToolProvider;
 
 /**
- * A change of one source file of the node, which is compiled and run in the test's own process.
+ * A change of one source file of any module, which is compiled and run in the test's own process.
  *
  * @param file relative to {@code org/ftqueue}
  * @param right text that the file has exactly once
@@ -31,16 +31,6 @@ public record PlantedBug(String file, String right, String wrong) {
                 after + " if (" + condition + ") { throw new IllegalStateException(\"" + MESSAGE + "\"); }");
     }
 
-    /** Returns the same bug for a file of another module, whose directory is relative to that of the test's module. */
-    public PlantedBug inModule(String module) {
-        return new PlantedBug(
-                Path.of(module, "src/main/java/org/ftqueue", file)
-                        .toAbsolutePath()
-                        .toString(),
-                right,
-                wrong);
-    }
-
     /** Returns a new directory below this one with the changed classes. */
     public Path compile(Path directory) throws IOException {
         return compile(List.of(this), directory);
@@ -50,7 +40,7 @@ public record PlantedBug(String file, String right, String wrong) {
     public static Path compile(List<PlantedBug> bugs, Path directory) throws IOException {
         Map<Path, String> sources = new TreeMap<>();
         for (PlantedBug bug : bugs) {
-            Path original = Path.of("src/main/java/org/ftqueue").resolve(bug.file);
+            Path original = Sources.find("src/main/java/org/ftqueue/" + bug.file);
             String source = sources.getOrDefault(original, Files.readString(original));
             assertThat(source).containsOnlyOnce(bug.right);
             sources.put(original, source.replace(bug.right, bug.wrong));

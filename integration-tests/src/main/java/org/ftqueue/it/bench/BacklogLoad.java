@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 
 /** Clients, each with a thread, that push or consume a given number of items of 1 KiB, in all queues in turn. Methods block. */
 final class BacklogLoad implements AutoCloseable {

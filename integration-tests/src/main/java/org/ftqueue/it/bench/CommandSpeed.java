@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.ftqueue.config.ClusterConfigFile;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.it.bench.TimedLines.Took;
 import org.ftqueue.it.bench.peer.ForeignServers;
 import org.ftqueue.it.bench.peer.RabbitSystem;
@@ -16,7 +17,6 @@ import org.ftqueue.it.process.ClassArchive;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.Python;
-import org.ftqueue.text.ShellWord;
 
 /**
  * Measures pushes from the command line as whole processes, against two local clusters of one node, of which one has TLS. The command

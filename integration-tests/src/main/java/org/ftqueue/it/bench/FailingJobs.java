@@ -26,9 +26,9 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.it.load.work.BulkJobs;
 
 /** Jobs fail, wait, fail again, become dead letters, are retried and finish. A healthy queue is measured beside each step. */

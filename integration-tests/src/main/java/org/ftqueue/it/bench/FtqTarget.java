@@ -21,7 +21,7 @@ import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 
 /** Clients of FTQueue, whatever orders there, with a session each. */
 public final class FtqTarget

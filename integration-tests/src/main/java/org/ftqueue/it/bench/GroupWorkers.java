@@ -11,14 +11,14 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.queue.TakenItem;
+import org.ftqueue.internal.wire.queue.DeliveryOps;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.queue.DeliveryOps;
 
 /** Three nodes, by default with small heaps, and 64 workers with a connection each. A worker takes one item, then acknowledges it. */
 final class GroupWorkers implements AutoCloseable {

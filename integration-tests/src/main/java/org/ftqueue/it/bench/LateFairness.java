@@ -16,7 +16,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.wire.queue.GroupOps;
+import org.ftqueue.internal.wire.queue.GroupOps;
 
 /** Makes a queue with 2,000,000 interleaved jobs fair, kills the leader meanwhile, and finishes all jobs. */
 record LateFairness(OutageRun run) {

@@ -13,10 +13,10 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Measures workers that take from many small queues in turn, directly after the fill, and then the same items in a hundredth of the

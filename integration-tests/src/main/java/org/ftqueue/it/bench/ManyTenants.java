@@ -20,11 +20,11 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Groups;
-import org.ftqueue.wire.queue.DeliveryOps;
+import org.ftqueue.internal.queue.TakenItem;
+import org.ftqueue.internal.wire.queue.DeliveryOps;
 
 /**
  * Measures the heap of 100,000 tenants with 2,000,000 interleaved jobs, and finishes the jobs while the leader dies. Among so many tenants

@@ -5,10 +5,10 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.queue.ManagementOps;
 
 /**
  * Measures a cluster whose workers fail, on three new nodes with heaps of 1 GiB. Throws if a job was lost, repeated or refused, or a node

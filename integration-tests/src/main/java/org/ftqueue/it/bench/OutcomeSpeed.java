@@ -20,13 +20,13 @@ import org.ftqueue.api.QueueCommand.OpenBatch;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.queue.TakenItem;
+import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.queue.JobOps;
 
 /** Measures what a batch and done items cost, each in turn with a plain queue. Throws if a count or a result is wrong. */
 public final class OutcomeSpeed {

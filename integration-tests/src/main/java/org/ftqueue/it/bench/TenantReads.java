@@ -11,8 +11,8 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.wire.queue.ItemOps;
-import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.internal.wire.queue.ItemOps;
+import org.ftqueue.internal.wire.queue.JobOps;
 
 /** Compares the CPU time of two reads in fair queues of 50,000 and of 500,000 jobs: a small tenant's listing, and a result by id. */
 record TenantReads(OutageRun run) {

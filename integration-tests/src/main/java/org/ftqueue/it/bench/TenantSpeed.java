@@ -17,8 +17,8 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 

@@ -11,10 +11,10 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.ScheduleDefinition;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.it.process.TestCluster;
 
 /** Dated items and a schedule, by which a cluster's time of day is compared with this machine's. For one thread; its methods block. */

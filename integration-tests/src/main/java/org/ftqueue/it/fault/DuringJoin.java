@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.it.link.Condition;
 import org.ftqueue.it.link.Link;
 import org.ftqueue.it.process.Operator;

@@ -22,9 +22,9 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.it.load.chat.NodeSocket;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.ClientFrame;
 
 /** Fills the heaps of a cluster, through one queue, with state that takes more memory than its items. Not thread-safe. */
 final class HeapFiller implements AutoCloseable {

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.WireWriter;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.WireWriter;
 
 /** Connections that are there and of no use: they introduce themselves, ask so many times, and never read. */
 public final class IdleConnections {

@@ -9,12 +9,12 @@ import org.awaitility.Awaitility;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.process.TestCluster;
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.ftqueue.api.NodeClocks;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
@@ -14,6 +13,7 @@ import org.ftqueue.it.process.ClusterSpec.Own;
 import org.ftqueue.it.process.NodeClock;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.report.NodeClocks;
 
 /** Gives n1 a wrong clock while it leads: by jumps and from its start, with all nodes and with one down. */
 public final class WrongClock implements SecondCluster.Experiment {

@@ -14,10 +14,10 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.it.check.ScheduleCheck;
 
 /** A schedule that is due every second throughout a run. Its items are judged at the end. For one thread; its methods block. */

@@ -5,9 +5,9 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.check.Result;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Between the operations of a history and what the client library takes and gives.

@@ -45,7 +45,7 @@ public enum Mutant {
             // Often: the leader's next heartbeat finds the gap, unless it dies within milliseconds of its answer.
             Collections.nCopies(12, FaultKind.STALL_DISK),
             // As Ratis does without the guard: the second request gets the answer to the first.
-            new Patch("ordering/raft/rpc/EntryReceiver.java", "        return handover.inTurn(\n", """
+            new Patch("ordering/raft/guard/EntryReceiver.java", "        return handover.inTurn(\n", """
                             RaftLog log = PeerCalls.division(server, request.getServerRequest()).getRaftLog();
                             TermIndex first = TermIndex.valueOf(request.getEntries(0));
                             if (log.contains(first) && first.getIndex() > log.getFlushIndex()) {
@@ -65,7 +65,7 @@ public enum Mutant {
                             return handover.inTurn(
                     """),
             new Patch(
-                    "ordering/raft/rpc/EntryReceiver.java",
+                    "ordering/raft/guard/EntryReceiver.java",
                     "acknowledge(division, request, reply)));",
                     "told.apply(acknowledge(division, request, reply))));")),
 
@@ -383,7 +383,9 @@ public enum Mutant {
             "a candidate waits for votes no longer on slow disks than on fast ones",
             List.of(FaultKind.SLOW_DISKS),
             new Patch(
-                    "ordering/raft/rpc/ElectionPace.java", "return Math.max(forOwnDisk, backoffMillis);", "return 0;")),
+                    "ordering/raft/guard/ElectionPace.java",
+                    "return Math.max(forOwnDisk, backoffMillis);",
+                    "return 0;")),
 
     STAYS_CANDIDATE(
             "a candidate that could not store its vote never holds an election again",

@@ -8,12 +8,13 @@ import java.util.List;
 /**
  * A change of one source file.
  *
- * @param file relative to {@code org/ftqueue}, in the sources of the client or the node
+ * @param file relative to {@code org/ftqueue}, in the sources of the client, the node or the labs
  * @param from what stands there exactly once
  * @param to   what stands there instead
  */
 record Patch(String file, String from, String to) {
-    private static final List<String> MODULES = List.of("ratis-node/client", "ratis-node");
+    private static final List<String> MODULES =
+            List.of("ratis-node/client", "ratis-node/core", "ratis-node/server", "ratis-node/labs");
 
     /** The source as it is in a clone. */
     String source(Path repository) throws IOException {

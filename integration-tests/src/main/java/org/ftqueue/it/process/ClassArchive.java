@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.ftqueue.env.PasswordHashing;
+import org.ftqueue.internal.env.PasswordHashing;
 
 /**
  * The archive of classes that users make with {@code lib/make-class-archive}: thousands of processes that tests start take half of

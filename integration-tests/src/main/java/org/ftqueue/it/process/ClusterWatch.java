@@ -7,9 +7,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.internal.cluster.NodeStatus;
 
 /** Waits for states of a cluster, as its nodes report them. */
 final class ClusterWatch {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ftqueue.ordering.raft.rpc.RaftRuleCheck;
+import org.ftqueue.ordering.raft.rules.RaftRuleCheck;
 import org.ftqueue.shell.local.JavaCommand;
 
 /**

@@ -13,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.ratis.util.ExitUtils;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
 

@@ -14,8 +14,8 @@ import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.Profile;
 import org.ftqueue.certificate.Purpose;
 import org.ftqueue.certificate.Validity;
-import org.ftqueue.tls.CertificateName;
-import org.ftqueue.tls.CertificateName.Role;
+import org.ftqueue.internal.tls.CertificateName;
+import org.ftqueue.internal.tls.CertificateName.Role;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.Founding;
 

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
-import org.ftqueue.api.Member;
-import org.ftqueue.api.Membership;
+import org.ftqueue.admin.ClusterAdmin;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
-import org.ftqueue.client.ClusterAdmin;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.internal.cluster.Member;
+import org.ftqueue.internal.cluster.Membership;
 
 /** Somebody who changes the members of a cluster, or repairs a node; each verb returns when the change is in force. */
 public final class Operator {

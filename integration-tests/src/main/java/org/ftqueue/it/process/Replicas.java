@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.ftqueue.api.Digest;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.internal.cluster.Digest;
 import org.ftqueue.it.check.Verdict;
 
 /** Compares the digests of all nodes at one position. */

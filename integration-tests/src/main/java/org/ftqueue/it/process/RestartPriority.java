@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 
 /**
  * Gives a restarting node the CPU first until {@link NodeStart} counts it as up, as a machine of its own would. Otherwise its one busy thread competes

@@ -13,13 +13,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
-import org.ftqueue.client.MemberProbe;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.GroupConfig;
-import org.ftqueue.config.GroupConfigFile;
-import org.ftqueue.config.MemberConfig;
-import org.ftqueue.wire.datagram.MemberReport;
-import org.ftqueue.wire.datagram.Phase;
+import org.ftqueue.internal.wire.datagram.MemberReport;
+import org.ftqueue.internal.wire.datagram.Phase;
+import org.ftqueue.lab.sequencer.config.GroupConfig;
+import org.ftqueue.lab.sequencer.config.GroupConfigFile;
+import org.ftqueue.lab.sequencer.config.MemberConfig;
+import org.ftqueue.lab.sequencer.node.MemberProbe;
 
 /**
  * A sequencer group of member processes in a directory of its own. Verbs return when what they say has happened, and

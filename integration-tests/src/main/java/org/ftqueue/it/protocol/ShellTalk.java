@@ -21,7 +21,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.Environment;

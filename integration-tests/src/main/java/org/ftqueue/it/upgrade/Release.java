@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.ftqueue.api.Level;
+import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.it.process.Distribution;
 
 /** A released version. Tests have the data of each, and build only {@link #PREVIOUS}. */

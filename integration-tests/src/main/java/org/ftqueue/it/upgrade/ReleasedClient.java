@@ -4,13 +4,11 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Python;
@@ -49,28 +47,22 @@ final class ReleasedClient implements AutoCloseable {
     }
 
     private static ProcessBuilder inJava(Distribution release, Class<?> program, List<String> arguments) {
-        try {
-            List<String> command = new ArrayList<>(List.of(
-                    Distribution.javaExecutable().toString(),
-                    "-Xmx64m",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC",
-                    "-cp",
-                    classPath(release),
-                    program.getName()));
-            command.addAll(arguments);
-            return new ProcessBuilder(command);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        List<String> command = new ArrayList<>(List.of(
+                Distribution.javaExecutable().toString(),
+                "-Xmx64m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classPath(release),
+                program.getName()));
+        command.addAll(arguments);
+        return new ProcessBuilder(command);
     }
 
     /** The program itself, and of the release what applications need. */
-    private static String classPath(Distribution release) throws IOException {
+    private static String classPath(Distribution release) {
         List<Path> classPath = new ArrayList<>(release.jars("netty-"));
-        try (Stream<Path> jars = Files.list(release.home().resolve("client"))) {
-            jars.forEach(classPath::add);
-        }
+        classPath.addAll(release.jars("ftqueue-client-"));
         classPath.add(Path.of(SteadyApplication.class
                 .getProtectionDomain()
                 .getCodeSource()

@@ -1,9 +1,9 @@
 package org.ftqueue.it.upgrade;
 
 import java.util.List;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand;

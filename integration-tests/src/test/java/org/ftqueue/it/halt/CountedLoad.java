@@ -14,8 +14,8 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.it.process.TestCluster;
 
 /** One client that pushes numbered jobs without a pause, and remembers which were confirmed. */

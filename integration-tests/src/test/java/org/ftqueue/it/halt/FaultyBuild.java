@@ -74,8 +74,7 @@ final class FaultyBuild {
     private final ClassLoader loader;
 
     FaultyBuild(Path directory) throws IOException {
-        classes = PlantedBug.compile(
-                BUGS.stream().map(bug -> bug.inModule("../ratis-node")).toList(), directory);
+        classes = PlantedBug.compile(BUGS, directory);
         loader = new PlantedBug.Replacing(classes);
     }
 
@@ -91,7 +90,7 @@ final class FaultyBuild {
         return Distribution.ofSystemProperty().behind(classes);
     }
 
-    /** Puts the bugs into the node's jar, in a copy of the distribution. */
+    /** Puts the bugs into the node's jar, which is the first on the class path, in a copy of the distribution. */
     void plantIn(Path home) {
         String jar =
                 home.resolve("lib/ratis-node-" + FtqNode.version() + ".jar").toString();

@@ -120,7 +120,8 @@ class DistributionArchiveIT {
 
     @Test
     void itHasEveryGrpcDefinition() throws IOException {
-        assertThat(names(home.resolve("proto"))).isEqualTo(names(REPOSITORY.resolve("ratis-node/src/main/protobuf")));
+        assertThat(names(home.resolve("proto")))
+                .isEqualTo(names(REPOSITORY.resolve("ratis-node/server/src/main/protobuf")));
     }
 
     @Test

@@ -23,12 +23,12 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.worker.JobRun;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Sql;
 

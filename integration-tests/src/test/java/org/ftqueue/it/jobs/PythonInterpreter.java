@@ -14,8 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Lease;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.it.process.Python;
 
 /** Runs programs on Python's worker. All workers are in one process of {@code interpreter.py}, which describes the lines to and from it. */

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.it.jobs.Interpreter.Order;
 
 /** Runs cases side by side, so that they share what is slow: one backup, one restore, and the wait for an empty outbox. */

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.it.process.FreePorts;
 
 /** The only way from one worker to the node. Each has a loopback address of its own, so a killed worker never gets through again. Thread-safe. */

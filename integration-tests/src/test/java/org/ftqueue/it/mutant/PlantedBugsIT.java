@@ -25,15 +25,15 @@ class PlantedBugsIT {
     /** After the script's own first requests, a member delivers nothing for a number that it had to ask for. */
     private static final List<Patch> SKIPS_GAPS = List.of(
             new Patch(
-                    "ordering/sequencer/OrderLog.java",
+                    "lab/sequencer/OrderLog.java",
                     "    private boolean holds;",
                     "    private boolean holds; private final java.util.Set<Long> gaps = new java.util.HashSet<>();"),
             new Patch(
-                    "ordering/sequencer/OrderLog.java",
+                    "lab/sequencer/OrderLog.java",
                     "        sequence.put(learnt);",
                     "        if (number > 100 && number < sequence.highest() - 1) gaps.add(number); sequence.put(learnt);"),
             new Patch(
-                    "ordering/sequencer/OrderLog.java",
+                    "lab/sequencer/OrderLog.java",
                     "next.order(), next.data(), mine",
                     "next.order(), gaps.remove(next.number()) ? List.of() : next.data(), mine"));
 
@@ -41,7 +41,7 @@ class PlantedBugsIT {
     private static final Patch PUSHES_AGAIN =
             new Patch("statemachine/SessionTable.java", "        if (!answers.holds(request.number())) {", """
                     if (request.number() < answers.next() && request.machine() == org.ftqueue.api.Machine.QUEUE
-                            && request.command()[0] == org.ftqueue.wire.queue.PushOps.PUSH.opcode()) {
+                            && request.command()[0] == org.ftqueue.internal.wire.queue.PushOps.PUSH.opcode()) {
                         return execution.apply(at, request);
                     }
                     if (!answers.holds(request.number())) {""");

@@ -6,7 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.util.concurrent.Callable;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.FreePorts;
 

@@ -26,7 +26,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedCluster;

@@ -45,8 +45,8 @@ class GrpcDefinitionsTest {
 
     @Test
     void theCommentsAndTheManualNameTheSameSuccessors() throws IOException {
-        String protos = Files.readString(NODE.resolve("src/main/protobuf/ftqueue.proto"))
-                + Files.readString(NODE.resolve("src/main/protobuf/work.proto"));
+        String protos = Files.readString(NODE.resolve("server/src/main/protobuf/ftqueue.proto"))
+                + Files.readString(NODE.resolve("server/src/main/protobuf/work.proto"));
         Map<String, String> inComments = new TreeMap<>();
         SUPERSEDED.matcher(protos).results().forEach(call -> inComments.put(call.group(2), call.group(1)));
         Map<String, String> inManual = new TreeMap<>();

@@ -10,7 +10,7 @@ import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.shell.command.work.route.RouteAddress;
 import org.ftqueue.shell.command.work.route.RouteHost;
 import org.ftqueue.shell.command.work.route.RouteWorker;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Slow
 class CiScriptsTest {
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath();
-    private static final String RAFT = "ratis-node/src/main/java/org/ftqueue/ordering/raft/Log.java";
+    private static final String RAFT = "ratis-node/server/src/main/java/org/ftqueue/ordering/raft/Log.java";
     private static final String TESTS = "integration-tests/src/test/java/org/ftqueue/it/";
 
     /** The classes in the file "failing" fail. */

@@ -33,8 +33,9 @@ class DocumentLinksTest {
             "conf/sqs",
             "conf/systemd",
             "ratis-node/client/src/main",
+            "ratis-node/core/src/main",
             "ratis-node/python/src",
-            "ratis-node/src/main",
+            "ratis-node/server/src/main",
             "shell/src/deb",
             "shell/src/main");
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ftqueue.Sources;
 import org.junit.jupiter.api.Test;
 
 /** Each promise on the page of guarantees names tests that exist. */
@@ -31,9 +32,8 @@ class GuaranteesPageTest {
 
     private static List<String> testFiles() throws IOException {
         List<String> names = new ArrayList<>();
-        for (String module :
-                List.of("ratis-node", "ratis-node/outbox", "ratis-node/spring", "shell", "integration-tests")) {
-            try (Stream<Path> tree = Files.walk(REPOSITORY.resolve(module).resolve("src/test/java"))) {
+        for (Path module : Sources.modules()) {
+            try (Stream<Path> tree = Files.walk(module.resolve("src/test/java"))) {
                 tree.forEach(file -> names.add(file.getFileName().toString()));
             }
         }

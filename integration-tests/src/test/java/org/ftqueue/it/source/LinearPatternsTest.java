@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class LinearPatternsTest {
     private static final List<String> MODULES = List.of(
             "ratis-node/client",
-            "ratis-node",
+            "ratis-node/core",
+            "ratis-node/server",
             "ratis-node/labs",
             "ratis-node/testing",
             "ratis-node/outbox",

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ftqueue.Sources;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -17,17 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The tree itself stays readable, in every module: what a reviewer would say every time is said here once. */
 class SourceTreeTest {
-    private static final List<Path> MODULES = Stream.of(
-                    "ratis-node/client",
-                    "ratis-node",
-                    "ratis-node/labs",
-                    "ratis-node/testing",
-                    "ratis-node/outbox",
-                    "ratis-node/spring",
-                    "shell",
-                    "integration-tests")
-            .map(Path.of("..")::resolve)
-            .toList();
+    private static final List<Path> MODULES = Sources.modules();
 
     /** A longer type may have more than one job. */
     private static final int LONGEST_FILE = 600;
@@ -47,10 +38,8 @@ class SourceTreeTest {
         for (Path module : MODULES) {
             addFiles(MAIN, module.resolve("src/main/java"));
             addFiles(TESTS, module.resolve("src/test/java"));
-            if (Files.exists(module.resolve("docs"))) {
-                addFiles(TEXTS, module.resolve("docs"));
-            }
         }
+        addFiles(TEXTS, Path.of("../ratis-node/docs"));
         TEXTS.addAll(MAIN);
         TEXTS.addAll(TESTS);
     }
@@ -107,14 +96,19 @@ class SourceTreeTest {
     @Test
     void everyPackageSaysWhatItIsFor() {
         assertThat(MAIN.stream().map(Path::getParent).distinct()).isNotEmpty().allSatisfy(directory -> {
-            // A package that spans modules is described in one of them.
-            String file = directory.resolve("package-info.java").toString().replaceFirst(".*/src/main/", "src/main/");
-            assertThat(MODULES.stream().map(module -> module.resolve(file)).filter(Files::exists))
-                    .as(file)
-                    .singleElement()
-                    .satisfies(described ->
-                            assertThat(read(described)).first().asString().startsWith("/**"));
+            Path described = directory.resolve("package-info.java");
+            assertThat(described).exists();
+            assertThat(read(described)).first().asString().startsWith("/**");
         });
+    }
+
+    @Test
+    void noPackageIsInTwoModules() {
+        assertThat(MAIN.stream()
+                        .map(Path::getParent)
+                        .distinct()
+                        .map(directory -> directory.toString().replaceFirst(".*/src/main/java/", "")))
+                .doesNotHaveDuplicates();
     }
 
     @Test

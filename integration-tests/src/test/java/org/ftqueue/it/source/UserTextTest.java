@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ftqueue.Sources;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +54,7 @@ class UserTextTest {
     /** Beginnings of the paths of classes that decode files by themselves. */
     private static final List<String> OWN_DECODING = List.of(
             "text/",
+            "internal/text/",
             // ASCII only: they drop byte-order marks and the zeros of UTF-16
             "tls/PemSource",
             "tls/KeyFile",
@@ -60,7 +62,7 @@ class UserTextTest {
             "edge/http/ConsoleToken",
             "edge/sqs/JsonEncoding",
             "edge/sqs/json/PushBody",
-            "env/LinkFaultsFile",
+            "internal/env/LinkFaultsFile",
             "env/SocketTable",
             "env/UserIds",
             "lab/causal/log/PeerLogs",
@@ -75,15 +77,8 @@ class UserTextTest {
 
     @BeforeAll
     static void read() throws IOException {
-        for (String module : List.of(
-                "ratis-node/client",
-                "ratis-node",
-                "ratis-node/labs",
-                "ratis-node/testing",
-                "ratis-node/outbox",
-                "ratis-node/spring",
-                "shell")) {
-            Path root = Path.of("..", module, "src/main/java/org/ftqueue");
+        for (Path module : Sources.productModules()) {
+            Path root = module.resolve("src/main/java/org/ftqueue");
             try (Stream<Path> tree = Files.walk(root)) {
                 for (Path file : tree.filter(Files::isRegularFile).toList()) {
                     SOURCES.put(

@@ -57,9 +57,9 @@ class ScriptsAndOpCodesIT {
                 .run("--dir", DESK.cluster().directory().toString(), "-e", "queue push lean x");
         assertThat(push.code()).as(push.err()).isZero();
         assertThat(push.out().lines().map(line -> line.replaceFirst(".*?] (\\S+) .*", "$1")))
-                .contains("org.ftqueue.wire.queue.PushOps")
+                .contains("org.ftqueue.internal.wire.queue.PushOps")
                 .doesNotContain(
-                        "org.ftqueue.wire.queue.DeliveryOps",
+                        "org.ftqueue.internal.wire.queue.DeliveryOps",
                         "org.ftqueue.shell.command.local.LocalStart",
                         // The generated equals or hashCode of a record.
                         "java.lang.runtime.ObjectMethods");

@@ -9,7 +9,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.WorkOptions;
-import org.ftqueue.client.WorkerClock;
+import org.ftqueue.internal.worker.WorkerClock;
 import org.ftqueue.it.route.PostingWorker;
 import org.ftqueue.it.route.TestRoute;
 import org.ftqueue.it.route.TestRoute.Reply;

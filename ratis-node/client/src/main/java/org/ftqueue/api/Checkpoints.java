@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.ftqueue.internal.text.JsonScanner;
+import org.ftqueue.internal.text.Utf8;
 
 /**
  * The named JSON values that workers have stored with an item. A step is the checkpoint with its name. Immutable.

@@ -3,6 +3,7 @@ package org.ftqueue.api;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.ftqueue.internal.cluster.Level;
 
 /**
  * One client request on its way into the total order. Everything a replica needs to decide it is inside: nothing is
@@ -146,7 +147,7 @@ public record Envelope(
         return new Envelope(Kind.FOUND, Machine.QUEUE, SessionId.NONE, 0, 0, 0, founding);
     }
 
-    /** @param level as {@code org.ftqueue.wire.LevelCodec} writes it */
+    /** @param level as {@code org.ftqueue.internal.wire.LevelCodec} writes it */
     public static Envelope raiseLevel(byte[] level) {
         return new Envelope(Kind.RAISE_LEVEL, Machine.QUEUE, SessionId.NONE, 0, 0, 0, level);
     }

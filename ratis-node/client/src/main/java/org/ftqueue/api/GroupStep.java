@@ -6,6 +6,7 @@ package org.ftqueue.api;
  * @param count how many items this step has deleted or moved
  * @param end   marks the end of the queue at the first step. The next step passes it on, so that later arrivals stay
  * @param more  whether another step is needed
+ * @hidden
  */
 public record GroupStep(long count, long end, boolean more) {
 

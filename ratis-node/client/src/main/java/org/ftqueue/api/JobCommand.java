@@ -2,8 +2,14 @@ package org.ftqueue.api;
 
 import java.util.List;
 import java.util.Objects;
+import org.ftqueue.internal.queue.PushedCall;
+import org.ftqueue.internal.queue.SentReport;
 
-/** The commands for long jobs and for repairs. */
+/**
+ * The commands for long jobs and for repairs.
+ *
+ * @hidden
+ */
 public sealed interface JobCommand extends QueueCommand.OnJob {
 
     /**

@@ -3,6 +3,8 @@ package org.ftqueue.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.OptionalLong;
+import org.ftqueue.internal.text.JsonScanner;
+import org.ftqueue.internal.text.Utf8;
 
 /**
  * How far a job is, as its worker last reported. The numbers are not negative.

@@ -5,6 +5,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.ftqueue.internal.queue.GivenBack;
+import org.ftqueue.internal.queue.SentReport;
+import org.ftqueue.internal.queue.TakenItem;
+import org.ftqueue.internal.text.Utf8;
 
 /** What a client can ask of the queue machine. Commands change state and are numbered; queries do neither. */
 public sealed interface QueueCommand {

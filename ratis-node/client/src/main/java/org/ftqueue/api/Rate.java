@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ftqueue.text.Durations;
-import org.ftqueue.text.Numbers;
+import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.text.Numbers;
 
 /**
  * A limit on the deliveries of a queue over all consumers. They are spread evenly over the period, apart from a {@link #burst}.

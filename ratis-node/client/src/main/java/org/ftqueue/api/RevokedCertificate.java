@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
  *
  * @param serialNumber in lower-case hexadecimal, without leading zeros
  * @param note         for people, at most {@link Identity#MAX_NAME_BYTES} bytes of UTF-8; may be empty
+ * @hidden
  */
 public record RevokedCertificate(String serialNumber, String note) {
     /** How many a cluster keeps. */

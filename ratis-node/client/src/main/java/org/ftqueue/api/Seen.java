@@ -2,7 +2,11 @@ package org.ftqueue.api;
 
 import java.util.List;
 
-/** What a person or a listing saw before deciding on a {@link JobCommand.IfUnchanged}. */
+/**
+ * What a person or a listing saw before deciding on a {@link JobCommand.IfUnchanged}.
+ *
+ * @hidden
+ */
 public sealed interface Seen {
     /** Returns whether this can be the condition of the command. */
     boolean fits(QueueCommand command);

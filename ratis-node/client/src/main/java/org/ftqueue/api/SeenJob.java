@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param pushedAtMillis with the id, it makes the job's idempotency key
  * @param failedAtMillis the time of its last failure
+ * @hidden
  */
 public record SeenJob(ItemId id, long pushedAtMillis, long failedAtMillis) {
     private static final Pattern FORM = Pattern.compile("([^@]+)@([0-9]{1,18})/([0-9]{1,18})");

@@ -6,7 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The attributes that an SQS program can store with a queue. Its redrive policy is stored as {@link QueueOptions} instead. */
+/**
+ * The attributes that an SQS program can store with a queue. Its redrive policy is stored as {@link QueueOptions} instead.
+ *
+ * @hidden
+ */
 public enum SqsAttribute {
     VISIBILITY_TIMEOUT("VisibilityTimeout", 0, 43_200, "30"),
     DELAY_SECONDS("DelaySeconds", 0, 900, "0"),

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.ftqueue.internal.queue.SqsReplies;
 
 /**
  * The commands and queries that SQS listeners send, from level 3 on. Their answers are in {@link SqsReplies}. Each constructor throws
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
  *
  * <p>An SDK has no session, and its retry may reach another node. So a command has a {@code token}, which is the same in each retry,
  * and the cluster remembers recent tokens. An empty token is not remembered.
+ *
+ * @hidden
  */
 public final class SqsCommands {
     /** Most messages in one command. */

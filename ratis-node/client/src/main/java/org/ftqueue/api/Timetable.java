@@ -1,7 +1,7 @@
 package org.ftqueue.api;
 
 import java.time.Duration;
-import org.ftqueue.text.Durations;
+import org.ftqueue.internal.text.Durations;
 
 /** Says when a schedule is due. Only the form is checked here; a node checks an expression and its zone. */
 public sealed interface Timetable {

@@ -13,7 +13,10 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
-import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.internal.calls.TypedCalls;
+import org.ftqueue.internal.connection.EndWait;
+import org.ftqueue.internal.wire.queue.JobOps;
+import org.ftqueue.internal.worker.HandlerCall;
 
 /**
  * The batches of a cluster. Members are pushed with {@link PushOptions#inBatch}. The futures complete as those of the

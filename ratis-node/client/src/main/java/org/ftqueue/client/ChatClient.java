@@ -20,8 +20,13 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UserKey;
 import org.ftqueue.api.UserName;
-import org.ftqueue.env.PasswordHashing;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.calls.TypedCalls;
+import org.ftqueue.internal.chat.DeliveredOffsets;
+import org.ftqueue.internal.chat.Replies;
+import org.ftqueue.internal.connection.Answers;
+import org.ftqueue.internal.connection.ClientThreads;
+import org.ftqueue.internal.env.PasswordHashing;
+import org.ftqueue.internal.env.Randomness;
 
 /**
  * Chat over the session of an {@link FtqClient}: exactly once, through every change of the connection. Safe for use by

@@ -11,8 +11,16 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Sent;
 import org.ftqueue.api.UserName;
-import org.ftqueue.env.EventThread;
-import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.internal.calls.TypedCalls;
+import org.ftqueue.internal.chat.Acknowledgements;
+import org.ftqueue.internal.chat.DeliveredOffsets;
+import org.ftqueue.internal.chat.InboxFeed;
+import org.ftqueue.internal.chat.LeaseRenewal;
+import org.ftqueue.internal.chat.Replies;
+import org.ftqueue.internal.connection.Answers;
+import org.ftqueue.internal.connection.InboxWatches;
+import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.wire.ClientFrame;
 
 /**
  * A user that is logged in, until {@link #ended()}. Renews its lease by itself, and hears of its end at once, through

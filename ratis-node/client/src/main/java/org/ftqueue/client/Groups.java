@@ -16,7 +16,9 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.wire.queue.GroupOps;
+import org.ftqueue.internal.calls.GroupSteps;
+import org.ftqueue.internal.calls.TypedCalls;
+import org.ftqueue.internal.wire.queue.GroupOps;
 
 /**
  * The groups of one fair queue. Producers name a group with {@link PushOptions#inGroup}. The futures complete as those

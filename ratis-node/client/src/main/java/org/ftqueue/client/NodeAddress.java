@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.text.AddressList;
+import org.ftqueue.internal.text.AddressList;
 import org.ftqueue.tls.Tls;
 import org.jspecify.annotations.Nullable;
 

@@ -12,10 +12,12 @@ import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
-import org.ftqueue.api.TakenItem;
-import org.ftqueue.wire.queue.DeliveryOps;
-import org.ftqueue.wire.queue.PushOps;
-import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.internal.calls.TypedCalls;
+import org.ftqueue.internal.connection.Answers;
+import org.ftqueue.internal.queue.TakenItem;
+import org.ftqueue.internal.wire.queue.DeliveryOps;
+import org.ftqueue.internal.wire.queue.PushOps;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 
 /**
  * Operations on any queues that take effect in one step, in their order, or not at all: an item is acknowledged and its results are

@@ -20,7 +20,14 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
-import org.ftqueue.api.TakenItem;
+import org.ftqueue.internal.connection.ClientLog;
+import org.ftqueue.internal.connection.Requests;
+import org.ftqueue.internal.queue.TakenItem;
+import org.ftqueue.internal.worker.Handover;
+import org.ftqueue.internal.worker.JobRun;
+import org.ftqueue.internal.worker.MergedPushes;
+import org.ftqueue.internal.worker.PendingOutput;
+import org.ftqueue.internal.worker.TraceContext;
 import org.jspecify.annotations.Nullable;
 
 /** An item that a {@link WorkHandler} has, and what comes of it. */

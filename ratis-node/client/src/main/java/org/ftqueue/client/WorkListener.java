@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.time.Duration;
 import java.util.Optional;
 import org.ftqueue.api.Label;
+import org.ftqueue.internal.worker.LoggedWork;
 
 /**
  * Hears what becomes of the items of a {@link Worker}. Each ends with one of {@link #done}, {@link #failed}, {@link #dead},

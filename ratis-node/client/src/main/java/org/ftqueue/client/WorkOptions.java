@@ -9,8 +9,8 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.env.ProcessName;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.ProcessName;
+import org.ftqueue.internal.env.Randomness;
 
 /**
  * What a {@link Worker} works at, and how.

@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.worker.BlockingWork;
+import org.ftqueue.internal.worker.WorkLoop;
 
 /**
  * Works at the items of queues until it is closed: each is leased to it, handed to the handler, and acknowledged when that

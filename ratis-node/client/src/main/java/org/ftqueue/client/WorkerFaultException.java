@@ -1,5 +1,7 @@
 package org.ftqueue.client;
 
+import org.ftqueue.internal.worker.RemoteWork;
+
 /**
  * Thrown by a {@link WorkHandler} that cannot work for a reason of its own, such as a missing tool or a full disk. The item goes back
  * without using up a delivery. If it fails so again although other jobs succeed on the worker, that counts.

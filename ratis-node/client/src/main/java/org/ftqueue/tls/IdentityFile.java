@@ -12,7 +12,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.text.ShellWord;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.internal.tls.CertificateName;
+import org.ftqueue.internal.tls.PemContent;
+import org.ftqueue.internal.tls.PrivateKeys;
+import org.ftqueue.internal.tls.Trust;
 
 /**
  * All that a node or a client needs for TLS, as read from its {@link TlsFiles}: its private key, its certificate, the

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import java.util.Optional;
+import org.ftqueue.internal.tls.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /** Keys and certificates in PEM format: a file, or the text itself. Its messages never quote the content. Immutable. */

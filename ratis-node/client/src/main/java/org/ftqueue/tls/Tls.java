@@ -26,6 +26,15 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509TrustManager;
+import org.ftqueue.internal.tls.Admission;
+import org.ftqueue.internal.tls.Caller;
+import org.ftqueue.internal.tls.CertificateName;
+import org.ftqueue.internal.tls.CurrentIdentity;
+import org.ftqueue.internal.tls.NodeCheck;
+import org.ftqueue.internal.tls.NodesOnly;
+import org.ftqueue.internal.tls.PrivateKeys;
+import org.ftqueue.internal.tls.RareLines;
+import org.ftqueue.internal.tls.Trust;
 
 /**
  * TLS as this node or client speaks it, with the identity in a file. A file that changed counts from the next connection on; a

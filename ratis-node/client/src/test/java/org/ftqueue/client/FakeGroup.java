@@ -14,17 +14,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
-import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.wire.WireWriter;
-import org.ftqueue.wire.datagram.Datagram;
-import org.ftqueue.wire.datagram.FrameId;
-import org.ftqueue.wire.datagram.Header;
-import org.ftqueue.wire.datagram.Packet;
-import org.ftqueue.wire.datagram.PacketCodec;
-import org.ftqueue.wire.datagram.Phase;
-import org.ftqueue.wire.datagram.RefusalReason;
-import org.ftqueue.wire.datagram.ReplyList;
-import org.ftqueue.wire.datagram.RequestList;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.wire.WireWriter;
+import org.ftqueue.internal.wire.datagram.Datagram;
+import org.ftqueue.internal.wire.datagram.FrameId;
+import org.ftqueue.internal.wire.datagram.Header;
+import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.internal.wire.datagram.PacketCodec;
+import org.ftqueue.internal.wire.datagram.Phase;
+import org.ftqueue.internal.wire.datagram.RefusalReason;
+import org.ftqueue.internal.wire.datagram.ReplyList;
+import org.ftqueue.internal.wire.datagram.RequestList;
 
 /**
  * Speaks like the members of a sequencer group, on real sockets, and answers as a test says. What one of them holds all

@@ -23,9 +23,9 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.harness.Waits;
-import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.queue.QueueOps;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

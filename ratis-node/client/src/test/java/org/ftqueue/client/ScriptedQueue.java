@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -25,13 +24,14 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionDetail.QueueFull;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.WireWriter;
-import org.ftqueue.wire.queue.CheckpointField;
-import org.ftqueue.wire.queue.ItemCodec;
-import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.internal.queue.GivenBack;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.WireWriter;
+import org.ftqueue.internal.wire.queue.CheckpointField;
+import org.ftqueue.internal.wire.queue.ItemCodec;
+import org.ftqueue.internal.wire.queue.QueueOps;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 
 /** A node that answers a worker as an exchange of {@code worker-scenarios.txt} says, and writes down what took place. Thread-safe. */
 public final class ScriptedQueue implements AutoCloseable {

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.PlantedBug;
+import org.ftqueue.Sources;
 
 /** Code that reads outside input, prepared for a fuzzer. An implementation has a public constructor without parameters. */
 public interface FuzzTarget {
@@ -31,7 +31,8 @@ public interface FuzzTarget {
 
     /** Returns the trimmed cells of the tables in a test's source file that match a regular expression. */
     static List<String> cellsOf(Class<?> test, String regex) throws IOException {
-        String source = Files.readString(Path.of("src/test/java", test.getName().replace('.', '/') + ".java"));
+        String source =
+                Files.readString(Sources.find("src/test/java/" + test.getName().replace('.', '/') + ".java"));
         return Arrays.stream(source.split("[|\n]"))
                 .map(String::strip)
                 .filter(cell -> cell.matches(regex))

@@ -3,7 +3,7 @@ package org.ftqueue.outbox;
 import java.util.HashMap;
 import java.util.Map;
 import org.ftqueue.api.Attributes;
-import org.ftqueue.api.JsonScanner;
+import org.ftqueue.internal.text.JsonScanner;
 
 /** Reads the column {@code attributes}: a JSON object whose numbers and booleans become text. A null counts as absent. */
 final class AttributesJson {

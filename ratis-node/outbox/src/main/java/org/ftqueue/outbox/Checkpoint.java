@@ -18,7 +18,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.text.ShellWord;
+import org.ftqueue.internal.text.ShellWord;
 
 /**
  * The only item of an outbox's checkpoint queue. It lists the rows of the last round, and is replaced in the transaction that pushes the

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.ftqueue.client.JobStates;
-import org.ftqueue.client.RunningWorkers;
+import org.ftqueue.internal.worker.JobStates;
+import org.ftqueue.internal.worker.RunningWorkers;
 import org.jspecify.annotations.Nullable;
 
 /** The databases that this program has named for {@link Once}, whose methods have no client. Each worker relays for them. Thread-safe. */

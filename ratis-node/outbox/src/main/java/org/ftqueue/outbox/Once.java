@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
+import org.ftqueue.internal.worker.JobRun;
 import org.jspecify.annotations.Nullable;
 
 /**

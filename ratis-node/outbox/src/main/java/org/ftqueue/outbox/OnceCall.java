@@ -12,11 +12,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
-import org.ftqueue.wire.WireException;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.worker.JobRun;
 import org.jspecify.annotations.Nullable;
 
 /** One call of {@link Once} in a worker. Confined to the caller's thread. */

@@ -13,8 +13,8 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.RejectionDetail;
-import org.ftqueue.client.JobStates;
-import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.internal.wire.queue.JobOps;
+import org.ftqueue.internal.worker.JobStates;
 
 /**
  * Deletes the rows of {@code ftq_once} whose jobs had ended at two checks, with the row's {@code keep_ms} between them. The second check

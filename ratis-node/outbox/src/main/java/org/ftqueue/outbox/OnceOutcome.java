@@ -3,12 +3,12 @@ package org.ftqueue.outbox;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.JsonScanner;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.internal.text.JsonScanner;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ record OnceOutcome(String value, Optional<byte[]> result, Commands commands) {
         return out.toByteArray();
     }
 
-    /** Throws {@link org.ftqueue.wire.WireException} or {@link IllegalArgumentException} for any other bytes. */
+    /** Throws {@link org.ftqueue.internal.wire.WireException} or {@link IllegalArgumentException} for any other bytes. */
     static OnceOutcome decode(byte[] bytes) {
         WireReader in = new WireReader(bytes);
         int format = in.u8("format");

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import javax.sql.DataSource;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.client.JobRun;
+import org.ftqueue.internal.worker.JobRun;
 import org.jspecify.annotations.Nullable;
 
 /** Where the pushes of one call of once go. For one thread at a time; methods block. */

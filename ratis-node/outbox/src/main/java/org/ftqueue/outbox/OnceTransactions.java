@@ -4,7 +4,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Begins and ends the transactions of {@link Once}. For FTQueue's own libraries, not for applications. */
+/**
+ * Begins and ends the transactions of {@link Once}. For FTQueue's own libraries, not for applications.
+ *
+ * @hidden
+ */
 public interface OnceTransactions {
     /** Calls the steps in their order on this thread, with one connection. An exception before the commit rolls back. */
     void commit(Steps steps) throws Exception;

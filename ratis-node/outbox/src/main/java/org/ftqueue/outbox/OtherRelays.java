@@ -9,7 +9,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 import org.jspecify.annotations.Nullable;
 
 /** Tells by the age of its checkpoint whether a relay serves an outbox. Thread-safe. */

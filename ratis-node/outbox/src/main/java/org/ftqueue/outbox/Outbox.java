@@ -12,9 +12,9 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.env.Clock;
-import org.ftqueue.env.Randomness;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.wire.queue.QueueOps;
 
 /** The outbox table in an application's PostgreSQL, MySQL, MariaDB, SQLite or H2 database. Thread-safe; all methods block. */
 public final class Outbox {

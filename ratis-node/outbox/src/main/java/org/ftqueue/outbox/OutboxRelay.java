@@ -22,10 +22,10 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkerFaultException;
-import org.ftqueue.env.Clock;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.outbox.RelayRole.Pause;
-import org.ftqueue.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
-import org.ftqueue.env.Randomness;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /** The reads and writes of the outbox's two tables. Thread-safe; methods block. */

@@ -2,7 +2,7 @@ package org.ftqueue.outbox;
 
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 
 /** Logs a lasting problem at most once in a period. Thread-safe. */
 final class RareWarning implements Consumer<String> {

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Reason;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 
 /** The queues, or the groups, whose oldest row the cluster has refused. Each waits for a pause that doubles. One thread writes; any thread reads. */
 final class RefusedRows {

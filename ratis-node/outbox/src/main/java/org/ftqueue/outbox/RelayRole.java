@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.env.Clock;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.env.Randomness;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.internal.worker.JobRun;
 
 /**
  * The column {@code jobs} of {@code ftq_once}: a line for each job that has used the row, with its idempotency key and URL-encoded queue.
  * A further line names the cluster of those jobs. It has the form of a job that no cluster has, so earlier releases take it for ended.
  */
 record RowJobs(String text) {
-    /** Begins the line of a cluster, and is followed by its {@link org.ftqueue.api.SentReport#setId}. */
+    /** Begins the line of a cluster, and is followed by its {@link org.ftqueue.internal.queue.SentReport#setId}. */
     static final String CLUSTER = "2147483647-0@";
 
     private static final int MAX_JOBS = 100;

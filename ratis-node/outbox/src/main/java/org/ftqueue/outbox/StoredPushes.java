@@ -27,20 +27,22 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
-import org.ftqueue.api.SentReport;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.JobRun;
-import org.ftqueue.client.JobStates;
-import org.ftqueue.client.RelayAccess;
 import org.ftqueue.client.WorkItem;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.queue.JobOps;
+import org.ftqueue.internal.queue.SentReport;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.queue.JobOps;
+import org.ftqueue.internal.worker.JobRun;
+import org.ftqueue.internal.worker.JobStates;
+import org.ftqueue.internal.worker.RelayAccess;
 
 /**
  * Sends the pushes that 0.6.0 to 0.9.0 have stored in {@code ftq_once}; {@code docs/internals/storage.md} has their rows. Each has a serial,
  * by which the cluster or the job's item knows whether it was sent, so workers of any version may do this at once. For FTQueue's own shell,
  * not for applications. Methods block, and throw the exceptions of the database and of the client.
+ *
+ * @hidden
  */
 public final class StoredPushes {
     /** Is added to {@code check_at_ms} until the cluster is known to have the pushes, so no cleanup deletes the row. */

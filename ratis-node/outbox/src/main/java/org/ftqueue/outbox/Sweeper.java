@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.UnavailableException;
-import org.ftqueue.client.JobStates;
-import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkerFaultException;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.worker.JobStates;
+import org.ftqueue.internal.worker.RunningWorkers;
 
 /**
  * Looks after {@code ftq_once} for one client. It deletes old rows in each table that a call of once has used. There and in the

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ftqueue.wire.OneLine;
+import org.ftqueue.internal.wire.OneLine;
 
 /**
  * Tells one {@code ftq_once} from another, since a DataSource can lead to another for each tenant.

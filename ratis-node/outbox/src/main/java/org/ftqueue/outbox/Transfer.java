@@ -13,9 +13,9 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.outbox.OutboxTable.Row;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,10 +13,10 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.outbox.OutboxTable.Row;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * The groups whose oldest row is malformed, or refused by their limit of items. SQL cannot see the group in an encoded push, so each

@@ -8,7 +8,11 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** Lists and deletes the committed rows of {@code ftq_outbox}. For FTQueue's own shell, not for applications. Methods block. */
+/**
+ * Lists and deletes the committed rows of {@code ftq_outbox}. For FTQueue's own shell, not for applications. Methods block.
+ *
+ * @hidden
+ */
 public final class WaitingRows {
     private final OutboxTable table;
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.JobStates;
-import org.ftqueue.client.RelayAccess;
+import org.ftqueue.internal.worker.JobStates;
+import org.ftqueue.internal.worker.RelayAccess;
 
 /** The relays of one client's workers: one for each of the {@link KnownDatabases}, until the last worker ends. Thread-safe. */
 final class WorkerRelays {

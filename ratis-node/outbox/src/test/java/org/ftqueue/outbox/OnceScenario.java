@@ -34,17 +34,17 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
-import org.ftqueue.client.JobRun;
-import org.ftqueue.client.JobStates;
 import org.ftqueue.client.PermanentFailureException;
-import org.ftqueue.client.RelayAccess;
-import org.ftqueue.client.RunPolicy;
-import org.ftqueue.client.RunningWorkers;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
+import org.ftqueue.internal.wire.queue.JobOps;
+import org.ftqueue.internal.worker.JobRun;
+import org.ftqueue.internal.worker.JobStates;
+import org.ftqueue.internal.worker.RelayAccess;
+import org.ftqueue.internal.worker.RunPolicy;
+import org.ftqueue.internal.worker.RunningWorkers;
 import org.ftqueue.testing.InMemoryFtq;
-import org.ftqueue.wire.queue.JobOps;
 
 /** Runs one scenario of {@code once-scenarios.txt} on the test kit's cluster, with a real outbox. */
 public final class OnceScenario {

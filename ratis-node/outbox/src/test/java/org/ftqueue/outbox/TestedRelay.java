@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 
 /** The methods of {@link OutboxRelay} that the relays of all languages have, so that they share their tests. */
 public interface TestedRelay extends AutoCloseable {

@@ -10,13 +10,13 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.InProcessNode;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.Clock;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.demand.Demand;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.inprocess.InProcessNode;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.queue.QueueOps;
+import org.ftqueue.ordering.leader.demand.Demand;
 
 /** The kit's node behind a leader that is short of space. Its workers and relays run on their own threads. */
 public final class FullNode implements AutoCloseable {

@@ -31,7 +31,11 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.util.ClassUtils;
 
-/** The beans of the starter. An application may define its own {@link FtqClient} and {@link FtqJson}. */
+/**
+ * The beans of the starter. An application may define its own {@link FtqClient} and {@link FtqJson}.
+ *
+ * @hidden
+ */
 @AutoConfiguration
 @EnableConfigurationProperties(FtqProperties.class)
 public final class FtqAutoConfiguration {

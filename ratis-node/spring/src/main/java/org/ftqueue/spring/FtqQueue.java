@@ -22,11 +22,11 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.Right;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.wire.queue.GroupOps;
-import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.SettingEffects;
-import org.ftqueue.wire.queue.SettingTable;
-import org.ftqueue.wire.queue.SettingValues;
+import org.ftqueue.internal.wire.queue.GroupOps;
+import org.ftqueue.internal.wire.queue.QueueOps;
+import org.ftqueue.internal.wire.queue.SettingEffects;
+import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.internal.wire.queue.SettingValues;
 
 /** As a bean, declares a queue: it is created and configured at each start. Settings that are not named stay as they are. Immutable. */
 public final class FtqQueue {

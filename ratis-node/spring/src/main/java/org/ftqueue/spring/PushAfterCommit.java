@@ -15,9 +15,9 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.client.JobRun;
-import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.wire.queue.QueueOps;
+import org.ftqueue.internal.worker.JobRun;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 

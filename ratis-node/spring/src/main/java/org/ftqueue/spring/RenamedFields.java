@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ftqueue.wire.OneLine;
+import org.ftqueue.internal.wire.OneLine;
 import org.jspecify.annotations.Nullable;
 
 /**

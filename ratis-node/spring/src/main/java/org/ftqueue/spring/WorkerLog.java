@@ -8,12 +8,12 @@ import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.Worker;
-import org.ftqueue.wire.GroupHoldText;
-import org.ftqueue.wire.OneLine;
+import org.ftqueue.internal.wire.GroupHoldText;
+import org.ftqueue.internal.wire.OneLine;
+import org.ftqueue.internal.worker.JobRun;
 
 /**
  * Writes a worker's events to the application's log. The client's own lines pass through the JDK's logging, which ends at SIGTERM.

@@ -19,7 +19,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
-import org.ftqueue.text.Durations;
+import org.ftqueue.internal.text.Durations;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;

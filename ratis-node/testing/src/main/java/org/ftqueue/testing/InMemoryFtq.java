@@ -28,8 +28,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Groups;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.SteppedWorkers;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 
 /**
  * A real client on the real state machine, in memory.

@@ -5,8 +5,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.env.EventThread;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.env.EventThread;
 import org.jspecify.annotations.Nullable;
 
 /** The thread of both the client and the node. It ends when it has had no task for a second, so it needs no shutdown. */

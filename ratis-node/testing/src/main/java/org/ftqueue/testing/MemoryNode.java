@@ -6,25 +6,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.Reason;
-import org.ftqueue.client.InProcessNode;
-import org.ftqueue.edge.TimetableCheck;
-import org.ftqueue.edge.binary.WaitFrames;
+import org.ftqueue.inprocess.InProcessNode;
+import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.LevelCodec;
+import org.ftqueue.internal.wire.NodeFrame;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.DueTimes;
 import org.ftqueue.schedule.Planner;
 import org.ftqueue.schedule.Progress;
 import org.ftqueue.schedule.StoredSchedule;
+import org.ftqueue.schedule.TimetableCheck;
 import org.ftqueue.statemachine.Replica;
-import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.waits.WaitFrames;
 import org.ftqueue.wire.Founding;
-import org.ftqueue.wire.LevelCodec;
-import org.ftqueue.wire.NodeFrame;
 
 /** A replica that applies each request at once, at a time that only {@link #advance} changes. Confined to the kit's thread. */
 final class MemoryNode implements InProcessNode {

@@ -13,9 +13,9 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.internal.worker.JobRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;

@@ -2,12 +2,12 @@ package org.ftqueue.shell.command;
 
 import java.time.Duration;
 import java.util.List;
+import org.ftqueue.internal.text.Durations;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
 import org.ftqueue.shell.repl.LineRunner;
-import org.ftqueue.text.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

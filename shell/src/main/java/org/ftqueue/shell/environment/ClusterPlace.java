@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ftqueue.client.ContextFile;
+import org.ftqueue.internal.discovery.ContextFile;
 import org.jspecify.annotations.Nullable;
 
 /**

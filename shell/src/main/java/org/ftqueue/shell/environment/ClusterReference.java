@@ -2,7 +2,7 @@ package org.ftqueue.shell.environment;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ftqueue.client.ContextFile;
+import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.shell.environment.ClusterChoice.Source;
 import org.ftqueue.shell.environment.KnownContexts.Known;
 

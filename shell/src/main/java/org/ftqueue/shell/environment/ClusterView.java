@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ftqueue.api.Endpoints;
+import org.ftqueue.admin.ClusterProbe;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
-import org.ftqueue.client.ClusterProbe;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.cluster.Endpoints;
+import org.ftqueue.internal.cluster.NodeStatus;
 
 /**
  * The nodes of a cluster as they answered, one by one, at about one moment. Not a consistent cut.

@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.client.ContextFile;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.HomePath;
-import org.ftqueue.tls.Secrets;
+import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.tls.Secrets;
 
 /**
  * A context that a command uses, and how another program can find it.

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.ftqueue.client.ContextFile;
 import org.ftqueue.config.HomePath;
+import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.tls.PemContent;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.KeyFile;
-import org.ftqueue.tls.PemContent;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.TlsFiles;
 

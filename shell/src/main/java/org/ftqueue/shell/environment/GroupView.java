@@ -12,12 +12,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.ftqueue.client.MemberProbe;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.GroupConfig;
-import org.ftqueue.wire.datagram.MemberReport;
-import org.ftqueue.wire.datagram.Packet;
-import org.ftqueue.wire.datagram.Phase;
+import org.ftqueue.internal.wire.datagram.MemberReport;
+import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.internal.wire.datagram.Phase;
+import org.ftqueue.lab.sequencer.config.GroupConfig;
+import org.ftqueue.lab.sequencer.node.MemberProbe;
 
 /**
  * The members of a sequencer group as they answered, one by one, at about one moment. Not a consistent cut.

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ftqueue.client.ContextFile;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.env.FileAccess;
-import org.ftqueue.text.ShellWord;
+import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.text.TextReader;
 
 /**

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.ftqueue.client.ContextFile;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.internal.discovery.ContextFile;
 
 /**
  * The members of a cluster, for a remembered context. Behind a load balancer or a tunnel, their addresses lead nowhere from this machine,

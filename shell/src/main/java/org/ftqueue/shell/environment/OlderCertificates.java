@@ -3,8 +3,8 @@ package org.ftqueue.shell.environment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.ftqueue.client.ContextFile;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.text.TextReader;
 
 /**

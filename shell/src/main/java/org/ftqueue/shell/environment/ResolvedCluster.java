@@ -14,7 +14,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.ConfigException;
-import org.ftqueue.config.GroupConfigFile;
+import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.tls.PemSource;
 
 /**

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.CausalConfig;
-import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.lab.causal.client.CausalOperator;
+import org.ftqueue.lab.causal.config.CausalConfig;
+import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.lab.causal.wire.DataCentreStatus;
 import org.ftqueue.lab.causal.wire.LinkStatus;
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
-import org.ftqueue.client.ContextFile;
-import org.ftqueue.tls.PemContent;
+import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.tls.PemContent;
 import org.ftqueue.tls.PemSource;
 
 /** Decides whether a new context may take the place and the name of a remembered one. */

@@ -4,7 +4,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.ftqueue.client.ContextFile;
+import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.shell.environment.KnownContexts.Known;
 
 /** Where the shell keeps what outlives a command: {@code ${XDG_STATE_HOME:-~/.local/state}/ftqueue}. */

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.internal.cluster.NodeStatus;
 
 /**
  * The members that answer the client, but are cut off from the leader. They do not count for the leader's majority, so

@@ -24,11 +24,11 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
+import org.ftqueue.internal.wire.queue.GroupOps;
+import org.ftqueue.internal.wire.queue.ItemOps;
+import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.shell.render.Visible;
-import org.ftqueue.wire.queue.GroupOps;
-import org.ftqueue.wire.queue.ItemOps;
-import org.ftqueue.wire.queue.JobOps;
 
 /** Queues, items and chat accounts as the connected node has them: good enough to complete a word. */
 final class Listings {

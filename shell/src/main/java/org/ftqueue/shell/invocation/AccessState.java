@@ -2,8 +2,8 @@ package org.ftqueue.shell.invocation;
 
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Reason;
+import org.ftqueue.internal.wire.AccessCodec;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.wire.AccessCodec;
 
 /** Whether the chosen cluster enforces rights, and which it has granted. */
 public final class AccessState {

@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.wire.queue.QueueOps;
 
 /** Cuts a list of item ids into requests that the cluster accepts. Thread-safe. */
 public final class IdSteps {

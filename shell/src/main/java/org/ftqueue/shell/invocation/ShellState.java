@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -15,7 +16,6 @@ import org.ftqueue.shell.environment.ShutdownHook;
 import org.ftqueue.shell.load.Load;
 import org.ftqueue.shell.local.TemporaryDirectory;
 import org.ftqueue.shell.render.ErrorLines;
-import org.ftqueue.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,10 +16,10 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.internal.text.Durations;
 import org.ftqueue.records.JsonValues;
 import org.ftqueue.records.RecordField;
 import org.ftqueue.shell.render.Cell;
-import org.ftqueue.text.Durations;
 
 /** Writes items as the JSON Lines that {@link JobFile} reads. Thread-safe. */
 public final class ExportLines {

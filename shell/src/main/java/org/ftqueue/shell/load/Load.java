@@ -24,12 +24,12 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
-import org.ftqueue.text.Durations;
-import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
 
 /**

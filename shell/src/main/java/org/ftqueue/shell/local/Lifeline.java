@@ -2,7 +2,7 @@ package org.ftqueue.shell.local;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.shell.environment.ExitCode;
 
 /**

@@ -9,22 +9,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.env.DurableFiles;
+import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.offline.StoredClusterId;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.text.ShellWord;
 
 /** A cluster whose nodes are processes of this machine. */
 public final class LocalCluster extends LocalProcesses<NodeId> {

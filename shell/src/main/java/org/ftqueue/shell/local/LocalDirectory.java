@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.FileTree;
-import org.ftqueue.env.LinkFaultsFile;
+import org.ftqueue.internal.env.LinkFaultsFile;
 import org.ftqueue.node.HaltFile;
 import org.ftqueue.shell.environment.ClusterChoice;
 

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ftqueue.config.GroupConfig;
-import org.ftqueue.config.GroupConfigFile;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.lab.sequencer.config.GroupConfig;
+import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
-import org.ftqueue.text.ShellWord;
 
 /**
  * A sequencer group whose members are processes of this machine. Its directory has {@code group.yaml}, and {@code N/pid}

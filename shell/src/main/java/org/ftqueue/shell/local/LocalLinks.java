@@ -18,8 +18,8 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
-import org.ftqueue.env.LinkFault;
-import org.ftqueue.env.LinkFaultsFile;
+import org.ftqueue.internal.env.LinkFault;
+import org.ftqueue.internal.env.LinkFaultsFile;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ftqueue.config.CausalConfig;
-import org.ftqueue.config.CausalConfigFile;
-import org.ftqueue.config.DataCentreConfig;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.lab.causal.config.CausalConfig;
+import org.ftqueue.lab.causal.config.CausalConfigFile;
+import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunView;
-import org.ftqueue.text.ShellWord;
 
 /**
  * Causal data centres that are processes of this machine. Their directory has {@code causal.yaml}, and for each

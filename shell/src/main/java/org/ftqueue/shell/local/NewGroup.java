@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.ftqueue.api.QueueLimits;
-import org.ftqueue.config.GroupConfig;
-import org.ftqueue.config.GroupConfigFile;
-import org.ftqueue.config.MemberConfig;
+import org.ftqueue.lab.sequencer.config.GroupConfig;
+import org.ftqueue.lab.sequencer.config.GroupConfigFile;
+import org.ftqueue.lab.sequencer.config.MemberConfig;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Failure;
 

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.ftqueue.config.CausalConfig;
-import org.ftqueue.config.CausalConfigFile;
-import org.ftqueue.config.DataCentreConfig;
-import org.ftqueue.config.LinkConfig;
+import org.ftqueue.lab.causal.config.CausalConfig;
+import org.ftqueue.lab.causal.config.CausalConfigFile;
+import org.ftqueue.lab.causal.config.DataCentreConfig;
+import org.ftqueue.lab.causal.config.LinkConfig;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Failure;
 

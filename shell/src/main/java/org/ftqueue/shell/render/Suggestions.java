@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ftqueue.text.ShellWord;
+import org.ftqueue.internal.text.ShellWord;
 
 /**
  * Adds the options that chose the cluster to each command that a message suggests. Without them, the pasted command would

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ftqueue.text.HiddenCharacters;
+import org.ftqueue.internal.text.HiddenCharacters;
 
 /** Text of others on a terminal: what it would obey, or show nothing of, stands there as {@code \n} or {@code \u001b}. */
 public final class Visible {

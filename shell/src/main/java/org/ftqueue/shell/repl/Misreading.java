@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ftqueue.tls.Secrets;
+import org.ftqueue.internal.tls.Secrets;
 
 /**
  * Finds where the syntax would read a statement otherwise than its author probably meant, and shows how to write either

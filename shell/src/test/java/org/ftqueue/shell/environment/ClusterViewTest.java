@@ -3,7 +3,7 @@ package org.ftqueue.shell.environment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.Views.Node;
 import org.junit.jupiter.api.Test;
 

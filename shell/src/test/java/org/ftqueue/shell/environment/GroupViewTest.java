@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.internal.wire.datagram.Phase;
 import org.ftqueue.shell.environment.GroupView.Availability;
-import org.ftqueue.wire.datagram.Phase;
 import org.junit.jupiter.api.Test;
 
 class GroupViewTest {

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.wire.datagram.MemberReport;
-import org.ftqueue.wire.datagram.MemberReport.ProcessFigures;
-import org.ftqueue.wire.datagram.MemberReport.ProtocolFigures;
-import org.ftqueue.wire.datagram.Phase;
+import org.ftqueue.internal.wire.datagram.MemberReport;
+import org.ftqueue.internal.wire.datagram.MemberReport.ProcessFigures;
+import org.ftqueue.internal.wire.datagram.MemberReport.ProtocolFigures;
+import org.ftqueue.internal.wire.datagram.Phase;
 
 /** Groups as a test wants them to answer. */
 public final class Groups {

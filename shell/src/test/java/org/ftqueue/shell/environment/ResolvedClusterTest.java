@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.GroupConfigFile;
+import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

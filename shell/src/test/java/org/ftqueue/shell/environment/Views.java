@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeLevels;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.cluster.Endpoints;
+import org.ftqueue.internal.cluster.NodeLevels;
+import org.ftqueue.internal.cluster.NodeStatus;
 
 /** Clusters of three nodes as they could answer. */
 public final class Views {

@@ -15,9 +15,9 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
-import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 class IdStepsTest {

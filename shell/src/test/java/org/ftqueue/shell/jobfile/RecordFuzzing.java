@@ -49,7 +49,6 @@ public final class RecordFuzzing implements FuzzTarget {
     @Override
     public PlantedBug bug() {
         return PlantedBug.throwing(
-                        "records/JobBuilder.java", "public Job build(long line) {", "body != null && body.length == 13")
-                .inModule("../ratis-node");
+                "records/JobBuilder.java", "public Job build(long line) {", "body != null && body.length == 13");
     }
 }

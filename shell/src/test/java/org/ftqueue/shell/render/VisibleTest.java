@@ -2,7 +2,7 @@ package org.ftqueue.shell.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.ftqueue.text.ShellWord;
+import org.ftqueue.internal.text.ShellWord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -15,16 +15,16 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.Connection;
-import org.ftqueue.env.Sockets;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.FrameAssembler;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
-import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.env.Sockets;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.FrameAssembler;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
+import org.ftqueue.internal.wire.queue.QueueOps;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 
 /** Frames on a connection, one request at a time. Used by whoever waits for the answer, and by its own thread. */
 final class FrameClient implements QueueClient, Connection.Handler {

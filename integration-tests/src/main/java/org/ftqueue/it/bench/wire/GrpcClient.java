@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.Sockets;
 import org.ftqueue.grpc.v1.Command;
 import org.ftqueue.grpc.v1.OpenSessionRequest;
 import org.ftqueue.grpc.v1.OpenSessionResponse;
@@ -21,6 +20,7 @@ import org.ftqueue.grpc.v1.PushRequest;
 import org.ftqueue.grpc.v1.Queue;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.SizeRequest;
+import org.ftqueue.internal.env.Sockets;
 
 /** The generated stubs, on one channel with one connection. */
 final class GrpcClient implements QueueClient {

@@ -1,7 +1,7 @@
 package org.ftqueue.it.bench.wire;
 
-import org.ftqueue.api.Endpoints;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.cluster.Endpoints;
 
 /** What a node speaks with its clients, on a port each. */
 enum Protocol {

@@ -13,10 +13,10 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.wire.ChatCodec;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.NodeFrame;
 import org.ftqueue.it.load.KnownOutcomes;
-import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.NodeFrame;
 
 /**
  * One session with the cluster, one request at a time, each under its number through any number of nodes until its

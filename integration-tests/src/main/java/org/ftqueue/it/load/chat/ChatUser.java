@@ -12,16 +12,16 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.PasswordHashing;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.PasswordHashing;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.wire.ChatCodec;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.chat.ChatOperation;
 import org.ftqueue.it.check.chat.ChatOperation.Login;
 import org.ftqueue.it.check.chat.Shown;
-import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * A chat client of one process: writes down each operation and each message that is pushed to it, once. Operations block

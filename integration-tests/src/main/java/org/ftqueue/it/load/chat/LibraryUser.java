@@ -20,13 +20,13 @@ import org.ftqueue.client.ChatLogin;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.InboxListener;
+import org.ftqueue.internal.wire.ChatCodec;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.chat.ChatOperation;
 import org.ftqueue.it.check.chat.ChatOperation.Login;
 import org.ftqueue.it.check.chat.Shown;
 import org.ftqueue.it.load.KnownOutcomes;
 import org.ftqueue.it.load.UserThreads;
-import org.ftqueue.wire.ChatCodec;
 
 /**
  * A user with one client of the library for all its life: writes down what it sends and what its listener is handed. The

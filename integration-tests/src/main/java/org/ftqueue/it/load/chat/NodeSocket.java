@@ -16,13 +16,13 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.FrameAssembler;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.FrameAssembler;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 
 /** One connection to the binary port of one node, with a thread that reads it. Safe for use by several threads. */
 public final class NodeSocket implements AutoCloseable {

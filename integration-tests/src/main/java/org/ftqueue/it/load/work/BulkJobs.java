@@ -14,8 +14,8 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.queue.TakenItem;
 
 /** Numbered jobs in one queue, handled in batches. It keeps a bit for each job and no history, so there can be millions. Thread-safe. */
 public final class BulkJobs {

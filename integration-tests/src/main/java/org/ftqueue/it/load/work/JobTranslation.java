@@ -23,12 +23,16 @@ import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Progress;
 import org.ftqueue.api.PushOptions;
-import org.ftqueue.api.PushedCall;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.SeenJob;
+import org.ftqueue.internal.queue.PushedCall;
+import org.ftqueue.internal.wire.queue.GroupOps;
+import org.ftqueue.internal.wire.queue.JobOps;
+import org.ftqueue.internal.wire.queue.ManagementOps;
+import org.ftqueue.internal.wire.queue.TransactionOps;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.JobOperation.CloseBatch;
@@ -54,10 +58,6 @@ import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
 import org.ftqueue.it.check.work.WorkOperation.Checkpoint;
 import org.ftqueue.it.check.work.WorkOperation.Transaction;
-import org.ftqueue.wire.queue.GroupOps;
-import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.ManagementOps;
-import org.ftqueue.wire.queue.TransactionOps;
 
 /** The part of {@link WorkTranslation} for batches, unique keys, results, tenants and checkpoints. */
 final class JobTranslation {

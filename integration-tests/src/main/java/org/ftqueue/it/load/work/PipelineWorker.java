@@ -15,8 +15,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.it.load.UserThreads;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Makes each item of one queue an item of the next, in one transaction with the acknowledgement, and is killed all the time. It

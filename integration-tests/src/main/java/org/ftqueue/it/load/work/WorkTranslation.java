@@ -15,15 +15,15 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.wire.queue.CallOps;
+import org.ftqueue.internal.wire.queue.DeliveryOps;
+import org.ftqueue.internal.wire.queue.GroupCodec;
+import org.ftqueue.internal.wire.queue.ItemOps;
+import org.ftqueue.internal.wire.queue.PushOps;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.JobOperation;
 import org.ftqueue.it.check.work.WorkOperation;
-import org.ftqueue.wire.queue.CallOps;
-import org.ftqueue.wire.queue.DeliveryOps;
-import org.ftqueue.wire.queue.GroupCodec;
-import org.ftqueue.wire.queue.ItemOps;
-import org.ftqueue.wire.queue.PushOps;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /** Between the operations of a history and what the client library takes and gives. */
 final class WorkTranslation {

@@ -11,12 +11,12 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.ChatCodec;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.it.check.chat.ChatHistory;
 import org.ftqueue.it.check.chat.ChatOperation;
 import org.ftqueue.it.check.chat.Shown;
 import org.ftqueue.it.load.memory.MemoryCluster;
-import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /** A user whose messages to itself wait through a restart. It reads its inbox, since only a real node pushes messages. */
 public final class ChatInMemory {

@@ -2,9 +2,9 @@ package org.ftqueue.it.load.memory;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import org.ftqueue.env.EventThread;
-import org.ftqueue.env.VirtualClock;
-import org.ftqueue.env.VirtualThread;
+import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.env.VirtualClock;
+import org.ftqueue.internal.env.VirtualThread;
 
 /** An event thread without a thread: the outermost {@link #execute} runs all tasks. Timers follow a virtual clock. */
 final class CallerThread implements EventThread {

@@ -14,14 +14,17 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.InProcessNode;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.VirtualClock;
+import org.ftqueue.inprocess.InProcessNode;
+import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.env.VirtualClock;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.LevelCodec;
+import org.ftqueue.internal.wire.NodeFrame;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
@@ -29,10 +32,7 @@ import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.Planner;
 import org.ftqueue.statemachine.Replica;
-import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.Founding;
-import org.ftqueue.wire.LevelCodec;
-import org.ftqueue.wire.NodeFrame;
 
 /**
  * One replica with real clients, and the faults that a state machine can notice: restarts from a snapshot, repeated commands and spills.

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.IntStream;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 
 /**
  * One machine: messages and ticks go in, what is to be sent and logged comes out. Pure: no thread, clock, socket or chance

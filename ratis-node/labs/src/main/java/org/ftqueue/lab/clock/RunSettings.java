@@ -3,7 +3,7 @@ package org.ftqueue.lab.clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 
 /**
  * What a run is made of, but for chance.

@@ -2,7 +2,7 @@ package org.ftqueue.lab.clock;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 
 /**
  * When a machine ticks. Every tick is counted from the phase, so that a period which is no whole number of nanoseconds, or

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 
 /**
  * Machines in virtual time. Everything that happens follows from the settings and the seed: each machine's first tick comes

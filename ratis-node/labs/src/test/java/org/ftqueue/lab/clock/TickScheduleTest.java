@@ -2,7 +2,7 @@ package org.ftqueue.lab.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.junit.jupiter.api.Test;
 
 class TickScheduleTest {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.junit.jupiter.api.Test;
 
 class VirtualRunTest {

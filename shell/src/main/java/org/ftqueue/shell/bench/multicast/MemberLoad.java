@@ -2,7 +2,7 @@ package org.ftqueue.shell.bench.multicast;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 
 /** What one member sends, and what comes of it: warm-up, low load, full load, one after the other. */
 final class MemberLoad {

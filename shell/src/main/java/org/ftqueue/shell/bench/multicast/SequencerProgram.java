@@ -6,17 +6,17 @@ import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
-import org.ftqueue.env.Clock;
-import org.ftqueue.env.DatagramFaults;
-import org.ftqueue.env.Datagrams;
-import org.ftqueue.env.Randomness;
-import org.ftqueue.observe.GroupLog;
-import org.ftqueue.ordering.sequencer.GroupSettings;
-import org.ftqueue.ordering.sequencer.MemberContext;
-import org.ftqueue.ordering.sequencer.MemberEnd;
-import org.ftqueue.ordering.sequencer.RawMulticast;
-import org.ftqueue.ordering.sequencer.SequencerMember;
-import org.ftqueue.ordering.sequencer.StateView;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.lab.sequencer.GroupLog;
+import org.ftqueue.lab.sequencer.GroupSettings;
+import org.ftqueue.lab.sequencer.MemberContext;
+import org.ftqueue.lab.sequencer.MemberEnd;
+import org.ftqueue.lab.sequencer.RawMulticast;
+import org.ftqueue.lab.sequencer.SequencerMember;
+import org.ftqueue.lab.sequencer.StateView;
+import org.ftqueue.lab.sequencer.net.DatagramFaults;
+import org.ftqueue.lab.sequencer.net.Datagrams;
 
 /** A member of a sequencer group without queues. */
 final class SequencerProgram {

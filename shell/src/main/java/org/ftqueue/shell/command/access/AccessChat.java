@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.ChatRules.Mode;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;

@@ -6,7 +6,8 @@ import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail.LockedOut;
-import org.ftqueue.api.RejectionHints;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.report.RejectionHints;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.AccessState;
@@ -16,7 +17,6 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.text.ShellWord;
 import picocli.CommandLine.Command;
 
 /** {@code ftq access}: who may do what. */

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.KeyInfo;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.client.ContextFile;
 import org.ftqueue.env.DurableFiles;
+import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.tls.AccessKey;
 

@@ -2,10 +2,10 @@ package org.ftqueue.shell.command.access;
 
 import java.util.List;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.text.ShellWord;
 
 /** Tells the admin who has enabled access control which schedules go on without anybody's rights. */
 final class SchedulesWithoutCreator {

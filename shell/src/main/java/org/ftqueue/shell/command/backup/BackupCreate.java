@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.node.backup.BackupFile;
 import org.ftqueue.node.backup.BackupHeader;
 import org.ftqueue.shell.environment.ClusterView;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.FileErrors;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.node.HaltFile;
 import org.ftqueue.offline.LostChunksException;
 import org.ftqueue.offline.Recovery;

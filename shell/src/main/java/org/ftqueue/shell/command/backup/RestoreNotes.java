@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Label;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.queue.EndingJobs;
-import org.ftqueue.text.ShellWord;
 
 /** Tells the operator what a restore undoes and repeats. */
 public final class RestoreNotes {

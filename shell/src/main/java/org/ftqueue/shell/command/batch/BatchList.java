@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.batch;
 import java.util.Optional;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -11,7 +12,6 @@ import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.RowPages;
 import org.ftqueue.shell.render.Table;
-import org.ftqueue.wire.queue.JobOps;
 import picocli.CommandLine.Command;
 
 @Command(

@@ -4,11 +4,11 @@ import java.util.Optional;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.StaleReads;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.StatusLine;
-import org.ftqueue.wire.queue.JobOps;
 
 /**
  * Shows a batch while a command waits for it: a bar on a terminal, and everywhere a line when its follow-up is rejected. It reads the state of

@@ -11,11 +11,11 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
-import org.ftqueue.wire.queue.JobOps;
 
 /** Removes the batches of one follow-up queue, a page of the listing at a time. Used once. */
 final class BulkRemoval {

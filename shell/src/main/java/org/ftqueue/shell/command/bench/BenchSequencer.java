@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.bench;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.ftqueue.config.GroupConfig;
+import org.ftqueue.lab.sequencer.config.GroupConfig;
 import org.ftqueue.shell.bench.multicast.MulticastGroup;
 import org.ftqueue.shell.bench.multicast.MulticastPlan;
 import org.ftqueue.shell.bench.multicast.MulticastRun;

@@ -14,11 +14,11 @@ import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.CertifiedKey;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileAccess;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.internal.tls.PemContent;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.IdentityFile;
-import org.ftqueue.tls.PemContent;
 import org.ftqueue.tls.PemSource;
 
 /** Where an authority keeps its key, and a file for each node and client that it certified. */

@@ -10,8 +10,8 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.internal.tls.PemContent;
 import org.ftqueue.tls.IdentityFile;
-import org.ftqueue.tls.PemContent;
 import org.ftqueue.tls.TlsFiles;
 
 /** Any file with certificates, whoever made it: with a private key or without. */

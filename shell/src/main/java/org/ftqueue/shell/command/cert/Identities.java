@@ -8,8 +8,8 @@ import org.ftqueue.certificate.HostName;
 import org.ftqueue.certificate.Profile;
 import org.ftqueue.certificate.Purpose;
 import org.ftqueue.certificate.Validity;
-import org.ftqueue.env.Randomness;
-import org.ftqueue.tls.CertificateName;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.tls.CertificateName;
 
 /** How the certificates of a cluster name their holders. */
 final class Identities {

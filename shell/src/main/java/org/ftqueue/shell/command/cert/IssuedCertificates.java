@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileAccess;
-import org.ftqueue.text.ShellWord;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.internal.tls.CertificateName;
 import org.ftqueue.text.TextReader;
-import org.ftqueue.tls.CertificateName;
 
 /**
  * The file {@code issued.txt} beside a CA. It keeps the serial numbers that a renewal overwrites. Each line has four fields between

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.tls.CertificateName;
+import org.ftqueue.internal.tls.CertificateName;
 
 /**
  * What is told of a certificate.

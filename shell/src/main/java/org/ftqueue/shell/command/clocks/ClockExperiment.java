@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.lab.clock.log.Series;
 import org.ftqueue.lab.clock.plan.PlanKey;
 import org.ftqueue.lab.clock.plan.PlanWords;

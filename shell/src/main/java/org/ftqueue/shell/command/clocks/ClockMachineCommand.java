@@ -2,7 +2,7 @@ package org.ftqueue.shell.command.clocks;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.log.RunDirectory;
 import org.ftqueue.lab.clock.process.MachineProgram;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.ftqueue.config.ConfigText;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.lab.clock.log.RunRecordYaml;
 import org.ftqueue.lab.clock.plan.PlanKey;
 import org.ftqueue.lab.clock.plan.PlanWords;

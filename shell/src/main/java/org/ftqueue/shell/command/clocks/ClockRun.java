@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.clocks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.lab.clock.analysis.ClockCondition;
 import org.ftqueue.lab.clock.log.RecordedRun;
 import org.ftqueue.lab.clock.plan.PlanWords;

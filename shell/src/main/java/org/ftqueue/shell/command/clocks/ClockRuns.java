@@ -7,7 +7,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 import org.ftqueue.lab.clock.log.RecordedRun;
 import org.ftqueue.lab.clock.log.RunDirectory;
 import org.ftqueue.lab.clock.log.RunRecord;

@@ -2,8 +2,8 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ConfigException;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.environment.ClusterPlace;
@@ -14,7 +15,6 @@ import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.StateDirectory;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.text.ShellWord;
 
 /**
  * Changes which cluster commands go to, and says so on standard error, whatever the format of the answer: otherwise

@@ -1,11 +1,11 @@
 package org.ftqueue.shell.command.cluster;
 
 import java.util.Optional;
-import org.ftqueue.api.Level;
+import org.ftqueue.admin.ClusterAdmin;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueLimits;
-import org.ftqueue.client.ClusterAdmin;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
+import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.AccessState;

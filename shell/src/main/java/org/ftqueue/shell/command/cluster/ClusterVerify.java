@@ -2,8 +2,8 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.Digest;
 import org.ftqueue.api.Position;
+import org.ftqueue.internal.cluster.Digest;
 import org.ftqueue.shell.command.cluster.ReplicaDigests.Replica;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;

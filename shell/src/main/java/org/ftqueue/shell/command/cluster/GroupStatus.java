@@ -1,11 +1,11 @@
 package org.ftqueue.shell.command.cluster;
 
 import java.util.Optional;
+import org.ftqueue.internal.wire.datagram.MemberReport;
 import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.wire.datagram.MemberReport;
 
 /** A sequencer group at a glance. */
 final class GroupStatus {

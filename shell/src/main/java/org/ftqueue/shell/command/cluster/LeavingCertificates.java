@@ -3,15 +3,15 @@ package org.ftqueue.shell.command.cluster;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.AccessCommand;
-import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RevokedCertificate;
+import org.ftqueue.internal.cluster.Member;
+import org.ftqueue.internal.tls.CertificateName;
+import org.ftqueue.internal.wire.AccessCodec;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.Tls;
-import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.CertificateNote;
 
 /** What the operator must know about the certificates of a member that leaves. The leader revokes them. */

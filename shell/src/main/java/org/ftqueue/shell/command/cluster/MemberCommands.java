@@ -2,9 +2,9 @@ package org.ftqueue.shell.command.cluster;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.ftqueue.api.Member;
-import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.internal.cluster.Member;
+import org.ftqueue.internal.cluster.Membership;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;

@@ -9,6 +9,7 @@ import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.command.doctor.LocalPorts;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
@@ -21,7 +22,6 @@ import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.LocalGroup;
 import org.ftqueue.shell.local.LocalProcesses;
-import org.ftqueue.text.ShellWord;
 
 /** Why a cluster does not answer: what one node says of it is a guess, all nodes together know. */
 public final class NoQuorum {

@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
-import org.ftqueue.env.LinkFault;
+import org.ftqueue.internal.cluster.Endpoints;
+import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.env.LinkFault;
+import org.ftqueue.internal.text.Durations;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ClusterView.Member;
 import org.ftqueue.shell.environment.Unheard;
@@ -21,7 +22,6 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.Table;
-import org.ftqueue.text.Durations;
 import org.ftqueue.wire.LogEnd;
 
 /** The table of nodes that several commands print. A node that does not answer is a row like the others. */

@@ -1,8 +1,8 @@
 package org.ftqueue.shell.command.cluster;
 
 import java.util.Optional;
-import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.NodeRoles;

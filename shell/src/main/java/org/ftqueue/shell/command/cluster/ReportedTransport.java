@@ -2,9 +2,9 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.Comparator;
 import java.util.Optional;
-import org.ftqueue.api.NodeStatus;
-import org.ftqueue.api.RaftTransport;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.admin.NodeProbe;
+import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.report.RaftTransport;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.invocation.Invocation;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.ftqueue.api.NodeDisk;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.admin.NodeProbe;
+import org.ftqueue.report.NodeDisk;
 import org.ftqueue.shell.environment.ClusterView;
 
 /**

@@ -2,7 +2,7 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.NodeStatus;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;

@@ -3,9 +3,9 @@ package org.ftqueue.shell.command.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.invocation.Invocation;
 

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.NodeProbe;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.invocation.Invocation;
 

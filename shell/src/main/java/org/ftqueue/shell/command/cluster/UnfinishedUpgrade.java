@@ -2,8 +2,8 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Reason;
+import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;

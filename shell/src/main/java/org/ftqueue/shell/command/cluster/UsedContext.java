@@ -8,9 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.ftqueue.client.ContextFile;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.HomePath;
+import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.ClusterView;
@@ -23,7 +24,6 @@ import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.LearnedMembers;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.Tls;
 
 /** Turns the argument of {@code ftq use} into a remembered context. A silent cluster is remembered too. Blocks. */

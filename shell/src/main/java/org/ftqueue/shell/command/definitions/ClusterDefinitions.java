@@ -25,9 +25,13 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.SqsCommands;
-import org.ftqueue.api.SqsReplies.Description;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
+import org.ftqueue.internal.queue.SqsReplies.Description;
+import org.ftqueue.internal.wire.AccessCodec;
+import org.ftqueue.internal.wire.queue.GroupOps;
+import org.ftqueue.internal.wire.queue.SettingValues;
+import org.ftqueue.internal.wire.queue.SqsOps;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.Scope;
 import org.ftqueue.shell.command.queue.QueueDescriptions;
@@ -38,10 +42,6 @@ import org.ftqueue.shell.invocation.AccessState;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.statemachine.machine.Glob;
-import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.wire.queue.GroupOps;
-import org.ftqueue.wire.queue.SettingValues;
-import org.ftqueue.wire.queue.SqsOps;
 
 /**
  * The queues, schedules and grants of a cluster, as far as the caller may see them. Several strict reads make it, so it is no snapshot.

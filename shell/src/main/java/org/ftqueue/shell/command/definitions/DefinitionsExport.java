@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.internal.wire.queue.SettingValues;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.DefinitionsReader;
 import org.ftqueue.shell.command.definitions.file.DefinitionsWriter;
@@ -18,7 +19,6 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Output;
-import org.ftqueue.wire.queue.SettingValues;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

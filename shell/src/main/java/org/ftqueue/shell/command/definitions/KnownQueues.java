@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.internal.wire.queue.SettingTable;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.invocation.Nearest;
 import org.ftqueue.statemachine.machine.Glob;
 import org.ftqueue.wire.ImportKeys;
-import org.ftqueue.wire.queue.SettingTable;
 
 /** The queues that a grant can be meant for: those of a file and of its scope in the cluster, and those that they get on demand. */
 final class KnownQueues {

@@ -11,13 +11,13 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Right;
+import org.ftqueue.internal.wire.queue.SettingEffects;
+import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.internal.wire.queue.SettingValues;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.QueueDefaults;
 import org.ftqueue.shell.command.definitions.file.QueueKeys;
 import org.ftqueue.shell.command.queue.VisibilityTimeout;
-import org.ftqueue.wire.queue.SettingEffects;
-import org.ftqueue.wire.queue.SettingTable;
-import org.ftqueue.wire.queue.SettingValues;
 
 /** Plans the queues of a file. It sends only the settings that differ, and removes no queue. */
 record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {

@@ -14,10 +14,10 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.ScheduleKeys;
 import org.ftqueue.shell.command.definitions.file.Written;
-import org.ftqueue.text.ShellWord;
 
 /** Plans the schedules of a file. The cluster marks those that a file has declared, and only those are ever removed. */
 record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {

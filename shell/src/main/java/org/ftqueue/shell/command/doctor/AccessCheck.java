@@ -2,7 +2,7 @@ package org.ftqueue.shell.command.doctor;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.ftqueue.api.Level;
+import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.shell.environment.ClusterView;
 
 /** Warns of a cluster that lacks access control, unless it has no TLS and only this machine can reach it. */

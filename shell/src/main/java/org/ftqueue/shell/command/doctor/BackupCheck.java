@@ -7,8 +7,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.ftqueue.api.Level;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.wire.BackupAges;
 

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.text.ShellWord;
-import org.ftqueue.tls.CertificateName;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.internal.tls.CertificateName;
 import org.ftqueue.tls.IdentityFile;
 import org.ftqueue.tls.TlsFiles;
 

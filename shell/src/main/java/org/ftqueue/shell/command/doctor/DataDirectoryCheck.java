@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Set;
-import org.ftqueue.text.ShellWord;
+import org.ftqueue.internal.text.ShellWord;
 
 /**
  * A directory that this user must be able to write, now or when it is made.

@@ -16,11 +16,11 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.queue.JobOps;
+import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.wire.BatchRemedy;
-import org.ftqueue.wire.queue.JobOps;
-import org.ftqueue.wire.queue.ManagementOps;
 
 /**
  * Warns of stuck queues, failing schedules, blocked batches, full groups and orphaned dead letters, and reports outcomes. It sees what the caller may

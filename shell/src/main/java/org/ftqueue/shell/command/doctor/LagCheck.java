@@ -2,7 +2,7 @@ package org.ftqueue.shell.command.doctor;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.ftqueue.api.NodeStatus;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 
 /** How far the nodes are behind what is committed. Nodes answer one after the other, so a few entries are nothing. */

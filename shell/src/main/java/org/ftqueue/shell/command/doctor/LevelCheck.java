@@ -2,8 +2,8 @@ package org.ftqueue.shell.command.doctor;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.ftqueue.api.Level;
-import org.ftqueue.api.NodeStatus;
+import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 
 /** Whether the cluster uses what all its nodes can do. */

@@ -2,7 +2,7 @@ package org.ftqueue.shell.command.doctor;
 
 import java.io.IOException;
 import java.util.List;
-import org.ftqueue.env.LinkFault;
+import org.ftqueue.internal.env.LinkFault;
 import org.ftqueue.shell.local.LocalLinks;
 
 /** Links between the nodes of a local cluster that were broken on purpose, and perhaps forgotten. */

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.HostAndPort;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.config.Loopback;
 import org.ftqueue.env.SocketTable;
 import org.ftqueue.env.UserIds;
+import org.ftqueue.internal.cluster.Endpoints;
+import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 
 /**

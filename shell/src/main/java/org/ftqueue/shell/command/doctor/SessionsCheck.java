@@ -2,8 +2,8 @@ package org.ftqueue.shell.command.doctor;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.SessionInfo;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 
 /** Warns once there are as many open sessions as one identity may have. */

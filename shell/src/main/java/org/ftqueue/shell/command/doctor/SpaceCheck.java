@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.ftqueue.api.LargestQueues;
-import org.ftqueue.api.NodeSpace;
-import org.ftqueue.api.QueueSpace;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.admin.NodeProbe;
+import org.ftqueue.internal.cluster.LargestQueues;
+import org.ftqueue.internal.cluster.NodeSpace;
+import org.ftqueue.internal.cluster.QueueSpace;
 import org.ftqueue.shell.environment.ClusterView;
 
 /**

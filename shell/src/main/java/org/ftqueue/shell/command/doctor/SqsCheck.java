@@ -8,9 +8,9 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.queue.SqsOps;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.wire.queue.SqsOps;
 
 /**
  * Warns of queues for which an SQS program has set an access policy or encryption. Says nothing if there are none.

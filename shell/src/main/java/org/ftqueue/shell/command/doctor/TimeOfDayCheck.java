@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import org.ftqueue.api.NodeClocks;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.report.NodeClocks;
 import org.ftqueue.shell.environment.ClusterView;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import org.ftqueue.api.NodeStatus;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 
 /** @param own version of what runs this */

@@ -12,14 +12,14 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.FileAccess;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.internal.tls.PemContent;
 import org.ftqueue.node.FoundingPermit;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.SetOption;
-import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.IdentityFile;
-import org.ftqueue.tls.PemContent;
 import org.ftqueue.tls.PemSource;
 
 /**

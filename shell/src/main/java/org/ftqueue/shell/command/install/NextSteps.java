@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.install;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.config.NodeConfig;
-import org.ftqueue.text.ShellWord;
+import org.ftqueue.internal.text.ShellWord;
 
 /** The commands that follow {@code ftq init}. */
 final class NextSteps {

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.FileAccess;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.text.ShellWord;
 
 /**
  * A node in one directory, which the user starts.

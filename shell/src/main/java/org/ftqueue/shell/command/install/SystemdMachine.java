@@ -18,10 +18,10 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.text.ShellWord;
 
 /** A node as the service {@code ftq@}, from the Debian package or the tar file. */
 final class SystemdMachine implements Machine {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
-import org.ftqueue.env.LinkFaults;
+import org.ftqueue.internal.env.LinkFaults;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
 import org.ftqueue.shell.command.install.InstalledStart;

@@ -5,9 +5,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.ftqueue.internal.tls.Secrets;
 import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.shell.render.ErrorLines;
-import org.ftqueue.tls.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the relay's log on standard error until it is closed, one line for each event. Thread-safe. */

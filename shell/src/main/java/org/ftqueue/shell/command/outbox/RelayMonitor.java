@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.Health.Check;
 import org.ftqueue.outbox.OutboxRelay;

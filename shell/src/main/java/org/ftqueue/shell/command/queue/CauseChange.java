@@ -10,6 +10,7 @@ import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Seen;
+import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.observe.failure.Cause;
 import org.ftqueue.observe.failure.FailureGroup;
 import org.ftqueue.observe.failure.FailureSource;
@@ -21,7 +22,6 @@ import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Progress;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.wire.queue.ItemOps;
 
 /** Retries or deletes the jobs that a {@link FailureScan} has counted for one cause, page by page. Used once; blocks. */
 final class CauseChange {

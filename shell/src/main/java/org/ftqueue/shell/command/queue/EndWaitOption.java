@@ -2,9 +2,9 @@ package org.ftqueue.shell.command.queue;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.ftqueue.internal.text.Durations;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.text.Durations;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

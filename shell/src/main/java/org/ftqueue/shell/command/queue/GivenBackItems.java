@@ -3,9 +3,11 @@ package org.ftqueue.shell.command.queue;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.internal.queue.GivenBack;
+import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.wire.queue.DeliveryOps;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
@@ -13,8 +15,6 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Table;
-import org.ftqueue.text.Durations;
-import org.ftqueue.wire.queue.DeliveryOps;
 
 /** Sends the releases or rejections of one command, and says what became of their items. For one thread. */
 final class GivenBackItems {

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import org.ftqueue.api.GroupCommand;
 import org.ftqueue.api.GroupStep;
+import org.ftqueue.internal.wire.queue.GroupCodec;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
@@ -9,7 +10,6 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Progress;
-import org.ftqueue.wire.queue.GroupCodec;
 
 /** Sends the steps of a purge or a move of one group, and says how far they came if one fails. Used once; blocks. */
 final class GroupRequests {

@@ -10,12 +10,12 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.internal.wire.GroupHoldText;
+import org.ftqueue.internal.wire.SuggestedCommand;
+import org.ftqueue.internal.wire.queue.GroupOps;
+import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.wire.GroupHoldText;
-import org.ftqueue.wire.SuggestedCommand;
-import org.ftqueue.wire.queue.GroupOps;
-import org.ftqueue.wire.queue.ItemOps;
 
 /** Finds how its group holds back one ready job, or whether a dead letter holds its group. The diagnosis of the queue can miss that, since the other groups may be working. */
 record GroupWait(QueuedItem item, Label group, Operations operations) {

@@ -11,6 +11,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.IdSteps;
@@ -22,7 +23,6 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Table;
-import org.ftqueue.wire.queue.ItemOps;
 
 /** Deletes, cancels or retries the items that a command names, in as many requests as that takes, and keeps the state that each had. */
 final class ItemChanges {

@@ -10,10 +10,10 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
+import org.ftqueue.internal.wire.queue.GroupOps;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.wire.queue.GroupOps;
 
 /** The items of some queues by state, for messages: a queue with delayed or leased items must not be called empty. */
 public record ItemCounts(long ready, long leased, long delayed) {

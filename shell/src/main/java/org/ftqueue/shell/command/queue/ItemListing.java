@@ -10,10 +10,10 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.wire.queue.ItemOps;
 
 /** Reads items page by page, and holds one page at a time. For one thread; its methods block. */
 final class ItemListing {

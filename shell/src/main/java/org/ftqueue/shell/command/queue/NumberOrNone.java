@@ -1,7 +1,7 @@
 package org.ftqueue.shell.command.queue;
 
 import org.ftqueue.api.QueueLimits;
-import org.ftqueue.text.Numbers;
+import org.ftqueue.internal.text.Numbers;
 import org.ftqueue.text.Unit;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

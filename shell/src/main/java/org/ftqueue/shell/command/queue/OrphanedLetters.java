@@ -3,11 +3,11 @@ package org.ftqueue.shell.command.queue;
 import java.util.Comparator;
 import java.util.List;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Visible;
-import org.ftqueue.text.ShellWord;
 
 /**
  * The dead letters that a {@link FailureScan} misses, because they are {@linkplain QueueDetails#orphaned orphaned}. No item is read.

@@ -4,14 +4,14 @@ import java.util.Optional;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
+import org.ftqueue.internal.wire.queue.PushOps;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Format;
-import org.ftqueue.wire.queue.PushOps;
-import org.ftqueue.wire.queue.QueueOps;
 
 /** Sends the steps of one push. It asks for the ids of the items if they will be printed. For one thread. */
 final class PushRequests {

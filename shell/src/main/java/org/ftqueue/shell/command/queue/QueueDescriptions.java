@@ -8,8 +8,8 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.wire.queue.ManagementOps;
 
 /** Reads queues with their settings. All methods block. */
 public final class QueueDescriptions {

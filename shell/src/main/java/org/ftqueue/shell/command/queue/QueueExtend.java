@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.text.Durations;
+import org.ftqueue.internal.text.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
-import org.ftqueue.text.Durations;
+import org.ftqueue.internal.text.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

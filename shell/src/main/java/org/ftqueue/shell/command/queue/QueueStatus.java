@@ -12,6 +12,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -24,7 +25,6 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.StatusLine;
-import org.ftqueue.wire.queue.JobOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

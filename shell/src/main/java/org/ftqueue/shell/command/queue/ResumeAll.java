@@ -10,13 +10,13 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.text.ShellWord;
-import org.ftqueue.wire.queue.ManagementOps;
 
 /** One run of {@code ftq queue resume --all}. */
 final class ResumeAll {

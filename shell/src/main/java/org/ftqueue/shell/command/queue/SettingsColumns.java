@@ -2,12 +2,12 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueSettings;
+import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.wire.queue.SettingTable;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.wire.queue.SettingTable;
 
 /** The settings of queues in {@code show}, {@code list} and {@code set}. A table has only those that differ from the default. */
 final class SettingsColumns {

@@ -7,12 +7,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.SqsAttribute;
 import org.ftqueue.api.SqsCommands;
-import org.ftqueue.api.SqsReplies;
+import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.queue.SqsReplies;
+import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.wire.queue.OptionRow;
+import org.ftqueue.internal.wire.queue.SqsOps;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -20,9 +23,6 @@ import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.text.Durations;
-import org.ftqueue.wire.queue.OptionRow;
-import org.ftqueue.wire.queue.SqsOps;
 
 /**
  * The lease of an SQS receive that names none. It is stored among the queue's SQS attributes, so it has its own requests.

@@ -3,10 +3,10 @@ package org.ftqueue.shell.command.queue;
 import org.ftqueue.api.QueueCommand.Query.ListDetails;
 import org.ftqueue.api.QueueCommand.Query.ListQueues;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.wire.queue.ManagementOps;
 
 /** Guards {@code queue destroy}. A healthy queue is usually empty, and its workers exit when it is gone. */
 final class WaitingWorkers {

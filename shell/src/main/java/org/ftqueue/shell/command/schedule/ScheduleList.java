@@ -14,6 +14,9 @@ import org.ftqueue.api.QueueCommand.Query.ListSchedules;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.ScheduleInfo.Run;
 import org.ftqueue.api.Timetable;
+import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.internal.wire.queue.ScheduleOps;
 import org.ftqueue.shell.command.queue.ItemColumns;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
@@ -23,9 +26,6 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.shell.render.Table;
-import org.ftqueue.text.Durations;
-import org.ftqueue.text.ShellWord;
-import org.ftqueue.wire.queue.ScheduleOps;
 import picocli.CommandLine.Command;
 
 @Command(

@@ -9,6 +9,7 @@ import org.ftqueue.api.QueueCommand.PushForIds;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.internal.wire.queue.PushOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
@@ -16,7 +17,6 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.wire.queue.PushOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

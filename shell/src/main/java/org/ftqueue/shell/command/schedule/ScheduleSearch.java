@@ -6,8 +6,8 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.Query.ListSchedules;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.internal.wire.queue.ScheduleOps;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.wire.queue.ScheduleOps;
 
 /** Finds one schedule in the listing. Its constructor throws {@link IllegalArgumentException} for a name that no schedule can have. */
 record ScheduleSearch(String name) {

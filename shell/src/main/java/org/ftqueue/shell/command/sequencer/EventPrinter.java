@@ -2,8 +2,8 @@ package org.ftqueue.shell.command.sequencer;
 
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.ftqueue.ordering.sequencer.MemberEvent;
-import org.ftqueue.wire.datagram.FrameId;
+import org.ftqueue.internal.wire.datagram.FrameId;
+import org.ftqueue.lab.sequencer.MemberEvent;
 
 /** Prints the events of one member as they happen, at a bounded rate. It stores none. Member's thread only. */
 final class EventPrinter implements Consumer<MemberEvent> {

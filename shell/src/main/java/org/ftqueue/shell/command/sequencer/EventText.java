@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ftqueue.ordering.sequencer.MemberEvent;
-import org.ftqueue.wire.datagram.FrameId;
-import org.ftqueue.wire.datagram.Header;
-import org.ftqueue.wire.datagram.Packet;
+import org.ftqueue.internal.wire.datagram.FrameId;
+import org.ftqueue.internal.wire.datagram.Header;
+import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.lab.sequencer.MemberEvent;
 
 /** Describes events in one line of bounded length, for the trace of a member and for the diagram. Immutable. */
 final class EventText {

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ftqueue.env.DatagramFaults;
+import org.ftqueue.lab.sequencer.net.DatagramFaults;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.text.Unit;
 import picocli.CommandLine.ITypeConverter;

@@ -1,7 +1,7 @@
 package org.ftqueue.shell.command.sequencer;
 
 import java.util.Optional;
-import org.ftqueue.config.GroupConfig;
+import org.ftqueue.lab.sequencer.config.GroupConfig;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.InUnit;
 import picocli.CommandLine.Option;

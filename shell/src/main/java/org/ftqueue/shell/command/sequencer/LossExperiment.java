@@ -12,16 +12,16 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.GroupConfig;
-import org.ftqueue.config.MemberConfig;
-import org.ftqueue.env.DatagramFaults;
-import org.ftqueue.node.SequencerNode;
-import org.ftqueue.ordering.sequencer.Instruments;
-import org.ftqueue.ordering.sequencer.MemberEvent;
-import org.ftqueue.ordering.sequencer.SequencerTimers;
+import org.ftqueue.internal.wire.datagram.Datagram;
+import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.lab.sequencer.Instruments;
+import org.ftqueue.lab.sequencer.MemberEvent;
+import org.ftqueue.lab.sequencer.SequencerTimers;
+import org.ftqueue.lab.sequencer.config.GroupConfig;
+import org.ftqueue.lab.sequencer.config.MemberConfig;
+import org.ftqueue.lab.sequencer.net.DatagramFaults;
+import org.ftqueue.lab.sequencer.node.SequencerNode;
 import org.ftqueue.shell.local.FreePorts;
-import org.ftqueue.wire.datagram.Datagram;
-import org.ftqueue.wire.datagram.Packet;
 
 /**
  * Runs three members and a client in this process, over loopback UDP sockets, and records three pushes. The only

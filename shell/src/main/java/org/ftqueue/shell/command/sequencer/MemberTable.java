@@ -6,6 +6,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.ftqueue.internal.wire.datagram.Drop;
+import org.ftqueue.internal.wire.datagram.MemberReport;
+import org.ftqueue.internal.wire.datagram.MemberReport.ProcessFigures;
+import org.ftqueue.internal.wire.datagram.MemberReport.ProtocolFigures;
 import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.environment.GroupView.Member;
 import org.ftqueue.shell.local.LocalGroup;
@@ -15,10 +19,6 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.Table;
-import org.ftqueue.wire.datagram.Drop;
-import org.ftqueue.wire.datagram.MemberReport;
-import org.ftqueue.wire.datagram.MemberReport.ProcessFigures;
-import org.ftqueue.wire.datagram.MemberReport.ProtocolFigures;
 
 /** The table of a group's members. One that does not answer is a row like the others. */
 final class MemberTable {

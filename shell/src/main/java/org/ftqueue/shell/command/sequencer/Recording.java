@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.ftqueue.ordering.sequencer.MemberEvent;
+import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.lab.sequencer.MemberEvent;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.wire.datagram.Packet;
 
 /** The steps of all members and of the client of one process, in the order of one clock. Bounded. Thread-safe. */
 final class Recording {

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.ftqueue.internal.wire.datagram.FrameId;
+import org.ftqueue.internal.wire.datagram.Header;
+import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.lab.sequencer.MemberEvent;
 import org.ftqueue.lab.spacetime.Event;
 import org.ftqueue.lab.spacetime.Message;
 import org.ftqueue.lab.spacetime.SpaceTime;
 import org.ftqueue.lab.spacetime.Span;
-import org.ftqueue.ordering.sequencer.MemberEvent;
-import org.ftqueue.wire.datagram.FrameId;
-import org.ftqueue.wire.datagram.Header;
-import org.ftqueue.wire.datagram.Packet;
 import org.jspecify.annotations.Nullable;
 
 /**

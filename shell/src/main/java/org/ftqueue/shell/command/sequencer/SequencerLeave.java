@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import org.ftqueue.client.MemberProbe;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.lab.sequencer.node.MemberProbe;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.wire.datagram.Packet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -7,7 +7,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SessionInfo;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.invocation.Operations;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -11,7 +11,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.Replies;
+import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.command.support.Part.Missing;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.render.Cell;

@@ -12,7 +12,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.wire.queue.ManagementOps;
+import org.ftqueue.internal.wire.queue.ManagementOps;
 
 /**
  * Lists queues a bounded number at a time and goes on where it stopped, so that a look at a hundred thousand of them

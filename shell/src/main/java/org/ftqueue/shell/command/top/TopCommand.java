@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.FullScreen;
@@ -13,7 +14,6 @@ import org.ftqueue.shell.interactive.Terminals;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.wire.queue.ManagementOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

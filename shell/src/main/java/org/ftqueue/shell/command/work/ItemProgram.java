@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ftqueue.api.Checkpoints;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.PermanentFailureException;
-import org.ftqueue.client.RemoteWork;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
+import org.ftqueue.internal.worker.JobRun;
+import org.ftqueue.internal.worker.RemoteWork;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.environment.RunSocket;
 

@@ -6,8 +6,8 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.internal.worker.JobRun;
 
 /**
  * What becomes of the standard output of a program.

@@ -2,9 +2,9 @@ package org.ftqueue.shell.command.work;
 
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.PermanentFailureException;
-import org.ftqueue.client.RemoteWork.AttemptFailure;
-import org.ftqueue.client.RemoteWork.Blame;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.internal.worker.RemoteWork.AttemptFailure;
+import org.ftqueue.internal.worker.RemoteWork.Blame;
 import org.ftqueue.shell.command.work.route.RouteHost;
 
 /** Gives the worker of a route the options and the output of {@code ftq work}. */

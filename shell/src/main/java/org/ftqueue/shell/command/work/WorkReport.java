@@ -11,17 +11,17 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
+import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.wire.GroupHoldText;
+import org.ftqueue.internal.worker.JobRun;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.StatusLine;
-import org.ftqueue.text.Durations;
-import org.ftqueue.wire.GroupHoldText;
 
 /**
  * What is told while programs run. People see what they print, what failed, and on a terminal a line that says how it goes; a

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.internal.wire.ConnectedWorker;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.wire.ConnectedWorker;
 import org.ftqueue.wire.WorkerList;
 
 /**

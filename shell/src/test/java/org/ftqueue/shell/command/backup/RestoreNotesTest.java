@@ -9,15 +9,16 @@ import java.time.Instant;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.internal.wire.AccessCodec;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.statemachine.Replica;
-import org.ftqueue.wire.AccessCodec;
 import org.junit.jupiter.api.Test;
 
 class RestoreNotesTest {
     @Test
     void theStepsNameTheKeysAndLeaveEarlierPausesAlone() throws IOException {
-        try (OpenBackup backup = OpenBackup.of(Path.of("../ratis-node/src/test/resources/backup-with-chunks.ftqb"))) {
+        try (OpenBackup backup =
+                OpenBackup.of(Path.of("../ratis-node/server/src/test/resources/backup-with-chunks.ftqb"))) {
             Replica state = backup.state();
             state.raiseRestored();
             AccessCommand key = new AccessCommand.AddKey("0123abcd", "shop", "0".repeat(64), 0, 0);
@@ -40,7 +41,8 @@ class RestoreNotesTest {
 
     @Test
     void aRestoreSaysWhatOnceRepeats() throws IOException {
-        try (OpenBackup backup = OpenBackup.of(Path.of("../ratis-node/src/test/resources/backup-with-chunks.ftqb"))) {
+        try (OpenBackup backup =
+                OpenBackup.of(Path.of("../ratis-node/server/src/test/resources/backup-with-chunks.ftqb"))) {
             Instant weekLater = RestoreNotes.date(backup.state()).orElseThrow().plus(Duration.ofDays(7));
 
             assertThat(RestoreNotes.of(backup.state(), weekLater))

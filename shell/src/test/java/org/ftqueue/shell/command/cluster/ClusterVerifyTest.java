@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.Digest;
 import org.ftqueue.api.Position;
+import org.ftqueue.internal.cluster.Digest;
 import org.ftqueue.shell.command.cluster.ReplicaDigests.Replica;
 import org.ftqueue.shell.environment.ExitCode;
 import org.junit.jupiter.api.Test;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ftqueue.api.Endpoints;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeLevels;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.cluster.Endpoints;
+import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.cluster.NodeLevels;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 import org.junit.jupiter.api.Test;
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.LargestQueues;
-import org.ftqueue.api.NodeSpace;
-import org.ftqueue.api.QueueSpace;
+import org.ftqueue.internal.cluster.LargestQueues;
+import org.ftqueue.internal.cluster.NodeSpace;
+import org.ftqueue.internal.cluster.QueueSpace;
 import org.ftqueue.wire.SpaceCodec;
 import org.junit.jupiter.api.Test;
 

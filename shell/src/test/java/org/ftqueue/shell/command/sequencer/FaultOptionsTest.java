@@ -3,8 +3,8 @@ package org.ftqueue.shell.command.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.ftqueue.env.DatagramFaults;
-import org.ftqueue.env.DatagramFaults.Direction;
+import org.ftqueue.lab.sequencer.net.DatagramFaults;
+import org.ftqueue.lab.sequencer.net.DatagramFaults.Direction;
 import org.ftqueue.shell.environment.Failure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.lab.sequencer.MemberEvent;
 import org.ftqueue.lab.spacetime.Event;
 import org.ftqueue.lab.spacetime.Message;
 import org.ftqueue.lab.spacetime.SpaceTime;
 import org.ftqueue.lab.spacetime.SpaceTimeHtml;
 import org.ftqueue.lab.spacetime.Span;
-import org.ftqueue.ordering.sequencer.MemberEvent;
-import org.ftqueue.wire.datagram.Packet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.top;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalLong;
-import org.ftqueue.text.Durations;
+import org.ftqueue.internal.text.Durations;
 import org.ftqueue.text.Sizes;
 import org.junit.jupiter.api.Test;
 

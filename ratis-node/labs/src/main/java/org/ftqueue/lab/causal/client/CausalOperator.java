@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.EventThread;
+import org.ftqueue.internal.env.EventThread;
 import org.ftqueue.lab.causal.Answer;
 import org.ftqueue.lab.causal.wire.CausalCodec;
 import org.ftqueue.lab.causal.wire.DataCentreStatus;

@@ -1,7 +1,7 @@
 package org.ftqueue.lab.causal.client;
 
-import org.ftqueue.env.EventThread;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.env.Sockets;
 
 /** The one thread that all causal clients of a process share, started with the first of them. */
 final class ClientThread {

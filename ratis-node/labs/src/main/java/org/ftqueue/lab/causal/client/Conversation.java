@@ -10,15 +10,15 @@ import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.Clock;
-import org.ftqueue.env.EventThread;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.lab.causal.Answer;
 import org.ftqueue.lab.causal.ClientContext;
 import org.ftqueue.lab.causal.Dependency;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.WireException;
 
 /**
  * The operations of one client, one at a time, over as many connections as it takes. Confined to one thread, but for

@@ -1,16 +1,16 @@
 package org.ftqueue.lab.causal.client;
 
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.env.Connection;
-import org.ftqueue.env.EventThread;
+import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.wire.FrameAssembler;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.wire.AnswerCodec;
 import org.ftqueue.lab.causal.wire.CausalCodec;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.FrameAssembler;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
 
 /** One connection to a data centre: says hello, sends frames, hands over what comes. Confined to one thread. */
 final class HomeLink implements Connection.Handler {

@@ -1,8 +1,8 @@
 package org.ftqueue.lab.causal.log;
 
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 
 /** Whose log it is: the first bytes of the file, so that no data centre starts on the writes of another. */
 public record LogOwner(String run, int dataCentre, int dataCentres) {

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.wire.WriteCodec;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
 
 /** Reads a log from its beginning, and tells a crash in the middle of writing from damage. */
 final class LogReader {

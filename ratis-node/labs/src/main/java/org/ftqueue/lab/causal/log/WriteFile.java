@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.ftqueue.env.DurableFiles;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.wire.WriteCodec;
-import org.ftqueue.wire.WireWriter;
 
 /** Writes in a file that is appended to and never rewritten, so that it grows as long as the run goes on. One thread. */
 final class WriteFile implements Closeable {

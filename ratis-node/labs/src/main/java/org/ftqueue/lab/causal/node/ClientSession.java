@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.lab.causal.Answer;
 import org.ftqueue.lab.causal.record.Recorded;
 import org.ftqueue.lab.causal.wire.AnswerCodec;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.WireException;
 
 /**
  * A client at its home. One request at a time: the next is looked at when this one is answered and the client takes the

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.ftqueue.config.CausalConfig;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.lab.causal.config.CausalConfig;
 import org.ftqueue.lab.causal.wire.CausalCodec;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.WireException;
 
 /** Who may come in, and who is in. Confined to the event thread. */
 final class ConnectionRegistry {

@@ -8,12 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.ftqueue.config.CausalConfig;
-import org.ftqueue.config.DataCentreConfig;
-import org.ftqueue.env.Clock;
-import org.ftqueue.env.EventThread;
-import org.ftqueue.env.Randomness;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.env.Sockets;
 import org.ftqueue.lab.causal.Action;
 import org.ftqueue.lab.causal.Answer;
 import org.ftqueue.lab.causal.CausalReplica;
@@ -23,13 +21,14 @@ import org.ftqueue.lab.causal.Prerequisites;
 import org.ftqueue.lab.causal.ReplicaEvent;
 import org.ftqueue.lab.causal.Request;
 import org.ftqueue.lab.causal.Write;
+import org.ftqueue.lab.causal.config.CausalConfig;
+import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.lab.causal.log.WriteLog;
 import org.ftqueue.lab.causal.record.RunRecord;
 import org.ftqueue.lab.causal.wire.CausalCodec;
 import org.ftqueue.lab.causal.wire.DataCentreStatus;
 import org.ftqueue.lab.causal.wire.LinkChange;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.observe.CausalLog;
 
 /**
  * The replica between its disk, its links and its clients. Confined to the event thread.

@@ -8,16 +8,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.ftqueue.config.CausalConfig;
-import org.ftqueue.config.DataCentreConfig;
-import org.ftqueue.env.Clock;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.lab.causal.config.CausalConfig;
+import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.lab.causal.log.LogException;
 import org.ftqueue.lab.causal.log.LogFile;
 import org.ftqueue.lab.causal.log.LogOwner;
 import org.ftqueue.lab.causal.log.WriteLog;
 import org.ftqueue.lab.causal.record.RunRecord;
-import org.ftqueue.observe.CausalLog;
 
 /**
  * One causal data centre in this process: replica, log on disk, links and clients. Thread-safe.

@@ -2,8 +2,8 @@ package org.ftqueue.lab.causal.node;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.ftqueue.config.LinkDelay;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.lab.causal.config.LinkDelay;
 
 /**
  * Holds messages back and lets them go in the order in which they came, each at its time or when the one before it has

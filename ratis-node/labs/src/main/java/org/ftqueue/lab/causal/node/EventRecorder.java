@@ -6,7 +6,6 @@ import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.record.Recorded;
 import org.ftqueue.lab.causal.record.RunRecord;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.observe.CausalLog;
 
 /** What happened, for people in the log and for programs in the record. Times are Lamport times. One thread. */
 final class EventRecorder {

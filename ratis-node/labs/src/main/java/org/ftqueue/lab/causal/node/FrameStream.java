@@ -1,10 +1,10 @@
 package org.ftqueue.lab.causal.node;
 
 import java.util.function.Consumer;
-import org.ftqueue.env.Connection;
-import org.ftqueue.wire.FrameAssembler;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
+import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.wire.FrameAssembler;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
 
 /** The frames of what arrives on one connection. Not safe for use by two threads. */
 final class FrameStream {

@@ -1,15 +1,15 @@
 package org.ftqueue.lab.causal.node;
 
 import java.util.Optional;
-import org.ftqueue.env.Connection;
-import org.ftqueue.env.EventThread;
+import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.wire.AnswerCodec;
 import org.ftqueue.lab.causal.wire.CausalCodec;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
 
 /** A connection that was accepted: frames, the hello that says whose it is, and the end. Confined to the event thread. */
 final class IncomingConnection implements Connection.Handler {

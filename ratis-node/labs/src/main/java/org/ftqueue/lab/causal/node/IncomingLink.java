@@ -1,10 +1,10 @@
 package org.ftqueue.lab.causal.node;
 
 import java.util.Optional;
+import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.lab.causal.PeerMessage;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.WireException;
 
 /** The link from another data centre: its writes come, and what is applied here goes back. */
 final class IncomingLink implements Visitor {

@@ -1,9 +1,9 @@
 package org.ftqueue.lab.causal.node;
 
+import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.lab.causal.Answer;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.WireException;
 
 /** Somebody who wants to know how this data centre stands, or changes its links. */
 final class OperatorSession implements Visitor {

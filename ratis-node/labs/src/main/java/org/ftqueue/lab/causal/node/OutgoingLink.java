@@ -1,19 +1,19 @@
 package org.ftqueue.lab.causal.node;
 
 import java.util.Optional;
-import org.ftqueue.config.DataCentreConfig;
-import org.ftqueue.config.LinkDelay;
-import org.ftqueue.env.Connection;
-import org.ftqueue.env.EventThread;
+import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.Write;
+import org.ftqueue.lab.causal.config.DataCentreConfig;
+import org.ftqueue.lab.causal.config.LinkDelay;
 import org.ftqueue.lab.causal.wire.AnswerCodec;
 import org.ftqueue.lab.causal.wire.CausalCodec;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.LinkStatus;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
 
 /**
  * The link to one other data centre: one connection at a time, made again for ever until the link is cut. What is written

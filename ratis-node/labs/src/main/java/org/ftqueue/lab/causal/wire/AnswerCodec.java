@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.Answer;
 import org.ftqueue.lab.causal.Held;
 import org.ftqueue.lab.causal.PeerMessage;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
 
 /** What a data centre answers, as bytes; {@link CausalCodec} is the other direction. */
 public final class AnswerCodec {

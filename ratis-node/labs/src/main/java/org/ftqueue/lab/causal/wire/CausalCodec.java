@@ -1,5 +1,9 @@
 package org.ftqueue.lab.causal.wire;
 
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.wire.ToDataCentre.AskStatus;
 import org.ftqueue.lab.causal.wire.ToDataCentre.Board;
@@ -10,10 +14,6 @@ import org.ftqueue.lab.causal.wire.ToDataCentre.LinkHello;
 import org.ftqueue.lab.causal.wire.ToDataCentre.OperatorHello;
 import org.ftqueue.lab.causal.wire.ToDataCentre.Put;
 import org.ftqueue.lab.causal.wire.ToDataCentre.Replicate;
-import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
 
 /**
  * What is sent to a data centre, as bytes. Frames are those of the binary client protocol ({@link FrameCodec}); their types

@@ -1,7 +1,7 @@
 package org.ftqueue.lab.causal.wire;
 
 import java.util.Objects;
-import org.ftqueue.config.LinkDelay;
+import org.ftqueue.lab.causal.config.LinkDelay;
 
 /** What an operator does to a link that leads away from a data centre. */
 public sealed interface LinkChange {

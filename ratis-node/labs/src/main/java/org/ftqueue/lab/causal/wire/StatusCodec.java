@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.ftqueue.config.LinkDelay;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.CausalReplica;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
+import org.ftqueue.lab.causal.config.LinkDelay;
 
 /** How a data centre stands, as bytes. */
 final class StatusCodec {

@@ -6,14 +6,14 @@ import java.util.function.Supplier;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.internal.wire.WireException;
+import org.ftqueue.internal.wire.WireReader;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.Dependency;
 import org.ftqueue.lab.causal.Need;
 import org.ftqueue.lab.causal.Prerequisite;
 import org.ftqueue.lab.causal.Version;
 import org.ftqueue.lab.causal.Write;
-import org.ftqueue.wire.WireException;
-import org.ftqueue.wire.WireReader;
-import org.ftqueue.wire.WireWriter;
 
 /** The bytes of a write and of what it is made of, the same on the wire and on disk. */
 public final class WriteCodec {

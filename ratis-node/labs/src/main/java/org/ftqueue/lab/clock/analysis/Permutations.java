@@ -1,7 +1,7 @@
 package org.ftqueue.lab.clock.analysis;
 
 import java.util.stream.DoubleStream;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 
 /**
  * Fisher's permutation test of two means. If two groups of runs do not differ, every way to deal their values to groups of

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.lab.clock.plan.PlanKey;
 import org.ftqueue.lab.clock.plan.PlanWords;
 import org.ftqueue.lab.clock.plan.PlanYaml;

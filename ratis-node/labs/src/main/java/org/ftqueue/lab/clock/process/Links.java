@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.ftqueue.env.Connection;
-import org.ftqueue.env.EventThread;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.env.EventThread;
 import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.Message;
 

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.lab.clock.MachineNames;
 
 /** The other end of a {@link MachineProgram}. What it says goes to a queue that the handles of a run share. */

@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.env.ChildProcesses;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.RunSettings;
 import org.ftqueue.lab.clock.log.NewDirectory;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 import org.ftqueue.lab.clock.RunSettings;
 import org.ftqueue.lab.page.Figure;
 

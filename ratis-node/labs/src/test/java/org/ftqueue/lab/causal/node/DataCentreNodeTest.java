@@ -48,7 +48,7 @@ class DataCentreNodeTest {
             run.put(alice, "b", "2");
             run.await(2, status -> status.accepting().isEmpty());
 
-            run.change(1, 2, new LinkChange.Delay(org.ftqueue.config.LinkDelay.NONE));
+            run.change(1, 2, new LinkChange.Delay(org.ftqueue.lab.causal.config.LinkDelay.NONE));
             run.change(1, 2, new LinkChange.Heal());
             run.awaitApplied(2, 1, 2);
             assertThat(DataCentres.get(run.client("bob", 2).get("b")))

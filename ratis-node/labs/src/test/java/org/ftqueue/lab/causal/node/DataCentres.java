@@ -14,18 +14,17 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.ftqueue.FreePorts;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.CausalConfig;
-import org.ftqueue.config.DataCentreConfig;
-import org.ftqueue.config.LinkConfig;
-import org.ftqueue.config.LinkDelay;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.client.CausalClient;
 import org.ftqueue.lab.causal.client.CausalOperator;
+import org.ftqueue.lab.causal.config.CausalConfig;
+import org.ftqueue.lab.causal.config.DataCentreConfig;
+import org.ftqueue.lab.causal.config.LinkConfig;
+import org.ftqueue.lab.causal.config.LinkDelay;
 import org.ftqueue.lab.causal.log.LogFile;
 import org.ftqueue.lab.causal.wire.DataCentreStatus;
 import org.ftqueue.lab.causal.wire.LinkChange;
-import org.ftqueue.observe.CausalLog;
 
 /** The data centres of a run in this JVM, on free ports, with what they say. */
 final class DataCentres implements AutoCloseable {

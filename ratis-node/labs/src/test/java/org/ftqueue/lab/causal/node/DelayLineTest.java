@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.ftqueue.config.LinkDelay;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.lab.causal.config.LinkDelay;
 import org.junit.jupiter.api.Test;
 
 class DelayLineTest {

@@ -6,12 +6,12 @@ import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.wire.FrameAssembler;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.lab.causal.wire.AnswerCodec;
 import org.ftqueue.lab.causal.wire.CausalCodec;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
-import org.ftqueue.wire.FrameAssembler;
-import org.ftqueue.wire.WireWriter;
 
 /** Somebody who may say anything to a data centre. */
 final class RawPeer implements Closeable {

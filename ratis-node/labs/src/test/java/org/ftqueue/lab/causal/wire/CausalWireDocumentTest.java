@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import org.ftqueue.wire.Documented;
+import org.ftqueue.internal.wire.Documented;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 

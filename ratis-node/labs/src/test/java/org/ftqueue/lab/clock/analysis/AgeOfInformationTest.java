@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.lab.clock.RunSettings;
 import org.junit.jupiter.api.Test;
 

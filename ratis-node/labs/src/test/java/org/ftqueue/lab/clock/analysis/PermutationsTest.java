@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.stream.IntStream;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.junit.jupiter.api.Test;
 
 class PermutationsTest {

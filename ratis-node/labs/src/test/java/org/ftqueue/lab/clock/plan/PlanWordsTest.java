@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.ftqueue.env.Randomness;
+import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.lab.clock.Choices;
 import org.ftqueue.lab.clock.Die;
 import org.ftqueue.lab.clock.RunSettings;

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import org.ftqueue.env.Clock;
+import org.ftqueue.internal.env.Clock;
 import org.ftqueue.lab.clock.RunSettings;
 import org.ftqueue.lab.clock.log.RunDirectory;
 import org.ftqueue.lab.clock.plan.RunPlan;

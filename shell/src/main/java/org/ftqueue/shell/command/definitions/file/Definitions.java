@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleDefinition;
-import org.ftqueue.wire.queue.SettingValues;
+import org.ftqueue.internal.wire.queue.SettingValues;
 
 /**
  * The contents of a file of definitions. The maps must not be changed.

@@ -20,9 +20,9 @@ import org.ftqueue.config.ConfigText;
 import org.ftqueue.config.YamlTree;
 import org.ftqueue.config.YamlValue;
 import org.ftqueue.config.YamlValue.Pair;
-import org.ftqueue.wire.queue.OptionRow;
-import org.ftqueue.wire.queue.SettingTable;
-import org.ftqueue.wire.queue.SettingValues;
+import org.ftqueue.internal.wire.queue.OptionRow;
+import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.internal.wire.queue.SettingValues;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a file of definitions, and checks everything that needs no cluster. */

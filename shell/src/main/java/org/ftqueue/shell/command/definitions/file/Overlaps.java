@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
-import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.internal.wire.queue.SettingTable;
 
 /** Finds what two files of one cluster both claim, so that applying one would undo the other. */
 public final class Overlaps {

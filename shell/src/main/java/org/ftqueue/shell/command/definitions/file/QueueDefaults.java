@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.ftqueue.api.Label;
+import org.ftqueue.internal.wire.queue.OptionRow;
+import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.internal.wire.queue.SettingValues;
 import org.ftqueue.shell.command.queue.VisibilityTimeout;
 import org.ftqueue.wire.ImportKeys;
-import org.ftqueue.wire.queue.OptionRow;
-import org.ftqueue.wire.queue.SettingTable;
-import org.ftqueue.wire.queue.SettingValues;
 
 /**
  * The values of the settings that a file omits. A dead-letter queue has those with which the cluster creates one, so that its items

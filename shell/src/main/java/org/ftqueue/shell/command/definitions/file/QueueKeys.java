@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.config.YamlValue;
+import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.wire.queue.OptionRow;
+import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.internal.wire.queue.SettingValues;
 import org.ftqueue.shell.command.queue.RowOptions;
 import org.ftqueue.shell.command.queue.VisibilityTimeout;
-import org.ftqueue.text.Durations;
-import org.ftqueue.wire.queue.OptionRow;
-import org.ftqueue.wire.queue.SettingTable;
-import org.ftqueue.wire.queue.SettingValues;
 
 /** The keys of a queue in a file: the rows of the {@link SettingTable}, and the visibility timeout. Thread-safe. */
 public final class QueueKeys {

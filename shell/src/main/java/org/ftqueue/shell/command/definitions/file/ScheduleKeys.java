@@ -17,9 +17,9 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.config.YamlValue.Pair;
+import org.ftqueue.internal.text.Durations;
 import org.ftqueue.schedule.DueTimes;
 import org.ftqueue.shell.command.queue.RowOptions;
-import org.ftqueue.text.Durations;
 
 /** Reads and writes the keys of one schedule in a file. Thread-safe. */
 public final class ScheduleKeys {

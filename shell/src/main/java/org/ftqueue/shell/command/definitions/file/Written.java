@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.definitions.file;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.ftqueue.text.HiddenCharacters;
+import org.ftqueue.internal.text.HiddenCharacters;
 
 /**
  * A value as a file and a plan show it.

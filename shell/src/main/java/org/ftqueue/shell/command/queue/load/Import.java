@@ -14,6 +14,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail.MissingQueue;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.records.Job;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
@@ -26,7 +27,6 @@ import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Progress;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /** One run of {@code ftq queue import}: checks the file, loads it, and says how far it came. Used once. */

@@ -16,11 +16,11 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Fitting;
-import org.ftqueue.text.ShellWord;
 import org.ftqueue.wire.ImportKeys;
 
 /**

@@ -7,10 +7,10 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail.RefusedStep;
+import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Progress;
-import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the steps of an import, one after the other, so that the stored records are always the start of the file. Used once. */

@@ -6,6 +6,7 @@ import java.util.TreeSet;
 import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.records.Job;
 import org.ftqueue.shell.command.queue.repair.RepairSteps;
 import org.ftqueue.shell.environment.ExitCode;
@@ -14,7 +15,6 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Progress;
-import org.ftqueue.wire.queue.QueueOps;
 
 /** One run of {@code ftq queue import --retry}: checks a corrected export, then retries each dead letter with its body. Used once. */
 final class RepairImport {

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
-import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Keeps checked records in a temporary file, so that what is pushed is what was checked, also from a pipe or from a file that changes.

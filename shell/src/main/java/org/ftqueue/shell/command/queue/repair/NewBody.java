@@ -14,6 +14,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.SeenJob;
+import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.observe.failure.FailureSource;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -21,7 +22,6 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.wire.queue.JobOps;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

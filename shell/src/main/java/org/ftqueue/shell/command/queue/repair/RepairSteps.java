@@ -11,6 +11,7 @@ import org.ftqueue.api.JobCommand.Repair;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.IdSteps;
@@ -19,7 +20,6 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.wire.queue.ItemOps;
 
 /** Sends new bodies of dead letters in requests that the cluster accepts, and counts the verdicts. Used once; methods block. */
 public final class RepairSteps {

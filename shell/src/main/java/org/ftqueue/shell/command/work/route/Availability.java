@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.ftqueue.client.RemoteWorker;
-import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.shell.command.work.RemoteWorker;
 import org.ftqueue.shell.environment.Failure;
 
 /**

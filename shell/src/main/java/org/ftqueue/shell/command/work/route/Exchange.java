@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.function.Function;
-import org.ftqueue.client.RemoteWork.Keeps;
+import org.ftqueue.internal.worker.RemoteWork.Keeps;
 
 /**
  * How one request has ended.

@@ -23,9 +23,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.ftqueue.api.Item;
-import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.HostConnector;
-import org.ftqueue.env.NameResolver;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.env.NameResolver;
 
 /**
  * Sends requests to the route: each at most once, through no proxy, and without following a redirect. Each has a new connection, since a

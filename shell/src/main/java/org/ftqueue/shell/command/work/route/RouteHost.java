@@ -1,7 +1,7 @@
 package org.ftqueue.shell.command.work.route;
 
-import org.ftqueue.client.RemoteWork.AttemptFailure;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.internal.worker.RemoteWork.AttemptFailure;
 
 /** The command around a {@link RouteWorker}. Called on several threads at once. */
 public interface RouteHost {

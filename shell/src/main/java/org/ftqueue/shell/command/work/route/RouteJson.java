@@ -18,8 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ftqueue.api.Checkpoints;
 import org.ftqueue.api.Label;
-import org.ftqueue.client.JobRun;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.internal.worker.JobRun;
 
 /** Writes the request for a job, and takes answers apart. Numbers keep their digits. Thread-safe. */
 final class RouteJson {

@@ -8,15 +8,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.ftqueue.client.RemoteWork;
-import org.ftqueue.client.RemoteWork.AttemptFailure;
-import org.ftqueue.client.RemoteWork.Blame;
-import org.ftqueue.client.RemoteWork.Keeps;
-import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
-import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.text.Durations;
+import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.worker.RemoteWork;
+import org.ftqueue.internal.worker.RemoteWork.AttemptFailure;
+import org.ftqueue.internal.worker.RemoteWork.Blame;
+import org.ftqueue.internal.worker.RemoteWork.Keeps;
+import org.ftqueue.shell.command.work.RemoteWorker;
 
 /**
  * Gets the outcome of one request, or decides what its absence means for the job. A request cannot be killed. So a job that may still run

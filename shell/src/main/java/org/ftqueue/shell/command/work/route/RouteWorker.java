@@ -14,16 +14,16 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.PermanentFailureException;
-import org.ftqueue.client.RemoteWork;
-import org.ftqueue.client.RemoteWork.AttemptFailure;
-import org.ftqueue.client.RemoteWork.Blame;
-import org.ftqueue.client.RemoteWork.Keeps;
-import org.ftqueue.client.RemoteWorker;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
+import org.ftqueue.internal.worker.RemoteWork;
+import org.ftqueue.internal.worker.RemoteWork.AttemptFailure;
+import org.ftqueue.internal.worker.RemoteWork.Blame;
+import org.ftqueue.internal.worker.RemoteWork.Keeps;
 import org.ftqueue.records.PushRecord;
+import org.ftqueue.shell.command.work.RemoteWorker;
 import org.ftqueue.shell.environment.Failures;
 
 /** The handler that posts each job to a route, and applies its outcome. Leases, retries and stops are those of every {@link Worker}. */

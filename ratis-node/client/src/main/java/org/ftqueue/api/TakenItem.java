@@ -1,8 +1,0 @@
-package org.ftqueue.api;
-
-/**
- * An item that a worker got, with its record and its whole body.
- *
- * @param lease its {@code delivery} is higher than the item's {@code deliveries} if some were given back uncounted
- */
-public record TakenItem(Lease lease, QueuedItem item) {}

@@ -1,2 +1,0 @@
-/** Text that people give and get: files as their programs save them, names on a terminal, commands to paste. */
-package org.ftqueue.text;

@@ -1,4 +1,0 @@
-package org.ftqueue.wire.datagram;
-
-/** Received bytes that are a packet. */
-public record Datagram(Header header, Packet packet) implements Decoded {}

@@ -1,4 +1,0 @@
-package org.ftqueue.wire.datagram;
-
-/** What became of received bytes. */
-public sealed interface Decoded permits Datagram, Drop {}

@@ -1,2 +1,0 @@
-/** Datagrams of the sequencer: packets, and packets as bytes. {@code docs/labs/datagrams.md} has every byte. */
-package org.ftqueue.wire.datagram;

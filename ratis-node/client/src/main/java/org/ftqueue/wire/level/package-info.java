@@ -1,2 +1,0 @@
-/** Says from which level on a cluster accepts a request, for all state machines. */
-package org.ftqueue.wire.level;

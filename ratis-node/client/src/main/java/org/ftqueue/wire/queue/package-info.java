@@ -1,2 +1,0 @@
-/** The table of queue operations, and their commands, queries and replies as bytes. */
-package org.ftqueue.wire.queue;

@@ -1,0 +1,38 @@
+package org.ftqueue.internal.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.ftqueue.Tier;
+import org.junit.jupiter.api.Test;
+
+/** The Java worker in the {@link WorkerSimulation}. */
+class WorkerSimulationTest {
+    @Test
+    void eachSeedPasses() {
+        // Seed 6: the listener heard events after the worker's end.
+        // Seed 3638360666: a time without a leader used up the client's sessions.
+        SimulatedSeeds.check(JavaWorkers::new, Tier.sized(40, 2_000), LongStream.of(6, 3_638_360_666L));
+    }
+
+    @Test
+    void workGoesOnBesideEachBadJob() {
+        BadJobTrial.checkAll(JavaWorkers::new);
+    }
+
+    @Test
+    void aJobThatKillsItsWorkerDiesAlone() {
+        SuspectTrial.checkAll(JavaWorkers::new);
+    }
+
+    @Test
+    void leasesOutlastLargeRequestsThatWait() {
+        BulkTrial.checkAll(JavaWorkers::new);
+    }
+
+    @Test
+    void aSeedRepeatsExactly() {
+        assertThat(new WorkerSimulation(1).run(JavaWorkers::new).trace())
+                .isEqualTo(new WorkerSimulation(1).run(JavaWorkers::new).trace());
+    }
+}

@@ -1,2 +1,0 @@
-/** A stream of bytes from one member to a process that joins, over datagrams that get lost. Pure. */
-package org.ftqueue.ordering.sequencer.transfer;
