@@ -1,6 +1,2 @@
-/**
- * How the nodes of a Raft group talk to each other. {@code TcpRaftRpc} sends Ratis' messages in frames over blocking
- * connections, with as few threads between two logs as Ratis' interfaces allow; the other way is Ratis' own gRPC.
- * Requests of both pass {@code RatisGuard} before they reach Ratis.
- */
+/** The parts that both transports and the guards share: request headers, addresses, and the checks of callers. */
 package org.ftqueue.ordering.raft.rpc;

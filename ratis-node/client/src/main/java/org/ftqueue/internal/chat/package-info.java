@@ -1,0 +1,2 @@
+/** Keeps a chat login alive, and delivers and acknowledges its messages. */
+package org.ftqueue.internal.chat;

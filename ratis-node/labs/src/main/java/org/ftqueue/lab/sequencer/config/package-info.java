@@ -1,0 +1,2 @@
+/** The configuration file of a sequencer group. */
+package org.ftqueue.lab.sequencer.config;

@@ -1,0 +1,2 @@
+/** Decodes users' files, and formats sizes, excerpts and failures. */
+package org.ftqueue.text;
