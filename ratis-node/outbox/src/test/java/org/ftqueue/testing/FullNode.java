@@ -16,7 +16,7 @@ import org.ftqueue.internal.env.Clock;
 import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.internal.wire.NodeFrame;
 import org.ftqueue.internal.wire.queue.QueueOps;
-import org.ftqueue.ordering.leader.demand.Demand;
+import org.ftqueue.wire.demand.Demand;
 
 /** The kit's node behind a leader that is short of space. Its workers and relays run on their own threads. */
 public final class FullNode implements AutoCloseable {

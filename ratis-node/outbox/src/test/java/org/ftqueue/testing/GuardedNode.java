@@ -21,7 +21,7 @@ import org.ftqueue.internal.env.Clock;
 import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.internal.wire.NodeFrame;
 import org.ftqueue.internal.wire.queue.QueueOps;
-import org.ftqueue.ordering.leader.demand.Demand;
+import org.ftqueue.wire.demand.Demand;
 
 /** The kit's node for several clients, each of which can lack rights. Its time stands still until {@link #advance}. */
 public final class GuardedNode implements AutoCloseable {

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.ordering.leader.demand.TouchedItems;
 import org.ftqueue.ordering.leader.turns.Waiting;
 import org.ftqueue.wire.LogEntryCodec;
+import org.ftqueue.wire.demand.TouchedItems;
 
 /**
  * Estimates how long the state machine takes for a request and for each of its items, from the last entries. The length of a request does not tell: a few bytes

@@ -10,11 +10,11 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.internal.env.Clock;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.StateMemory;
-import org.ftqueue.ordering.leader.demand.Demand;
-import org.ftqueue.ordering.leader.demand.TokenLimit;
 import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Threshold;
+import org.ftqueue.wire.demand.Demand;
+import org.ftqueue.wire.demand.TokenLimit;
 
 /**
  * Refuses requests for which the leader or a majority has no space, before they are in the log. Each entry measures the {@link Pressure}

@@ -4,11 +4,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.leader.admission.EntryAdmission.Decision;
-import org.ftqueue.ordering.leader.demand.Demand;
 import org.ftqueue.ordering.space.MajoritySpace;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Reserve;
 import org.ftqueue.ordering.space.Threshold;
+import org.ftqueue.wire.demand.Demand;
 import org.jspecify.annotations.Nullable;
 
 /**

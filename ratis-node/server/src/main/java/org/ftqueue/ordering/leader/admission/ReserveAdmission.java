@@ -5,9 +5,9 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.leader.admission.EntryAdmission.Decision;
-import org.ftqueue.ordering.leader.demand.FailureReasons;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Reserve;
+import org.ftqueue.wire.demand.FailureReasons;
 
 /** Admits a request during a shortage only if every {@link Reserve} in use serves all its {@link Claim}s. */
 record ReserveAdmission(StateMemory state, Refusals refusals, LeaseWindows windows, JobAdvances advances) {

@@ -10,12 +10,12 @@ import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.leader.admission.EntryAdmission.Admit;
 import org.ftqueue.ordering.leader.admission.EntryAdmission.Decision;
-import org.ftqueue.ordering.leader.demand.Demand;
 import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.Reserve;
 import org.ftqueue.ordering.space.Threshold;
 import org.ftqueue.wire.SessionCodec;
+import org.ftqueue.wire.demand.Demand;
 
 /** Limits sessions and their remembered answers. Their owner is an identity, and no queue. */
 record SessionAdmission(NodeId self, StateMemory state, AnswerShortage shortage) {

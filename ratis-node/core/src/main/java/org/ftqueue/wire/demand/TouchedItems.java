@@ -1,4 +1,4 @@
-package org.ftqueue.ordering.leader.demand;
+package org.ftqueue.wire.demand;
 
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;

@@ -1,4 +1,4 @@
-package org.ftqueue.ordering.leader.demand;
+package org.ftqueue.wire.demand;
 
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
