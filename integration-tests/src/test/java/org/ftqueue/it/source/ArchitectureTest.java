@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.Serializable;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ftqueue.Slow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,129 +41,121 @@ class ArchitectureTest {
     private static final String QUEUE = ROOT + "statemachine.queue";
     private static final int FEWEST_CLASSES = 90;
 
+    /** The published types of the client call these internals, which take and return published types. */
+    private static final String[] CLIENT = Stream.of(
+                    "client",
+                    "internal.calls",
+                    "internal.chat",
+                    "internal.connection",
+                    "internal.discovery",
+                    "internal.worker")
+            .map(name -> ROOT + name)
+            .toArray(String[]::new);
+
+    /** The packages that reach the machine. */
+    private static final String[] ENVIRONMENT = {ROOT + "internal.env", ROOT + "env", ROOT + "lab.sequencer.net"};
+
     /** What the compiler of {@code ftqueue.proto} writes: nobody's work here, and for the gRPC server only. */
     private static final String GENERATED = ROOT + "grpc.v1.";
 
-    /** Rows of the table: a package (and what is below it, unless that has a row of its own) and whom it may import. */
-    private static final Map<String, List<String>> MAY_IMPORT = new TreeMap<>(Map.ofEntries(
-            Map.entry("api", List.of("text")),
-            Map.entry("wire", List.of("api", "text")),
-            Map.entry("tls", List.of("text")),
-            Map.entry("env", List.of("api", "tls")),
-            Map.entry("text", List.of()),
-            Map.entry("config", List.of("api", "text", "tls")),
-            Map.entry("observe", List.of("api", "text")),
-            Map.entry("observe.failure", List.of("api", "wire", "text")),
-            Map.entry("ordering", List.of("api")),
-            Map.entry("ordering.space", List.of("ordering", "api", "config", "env")),
-            Map.entry(
-                    "ordering.leader",
-                    List.of("ordering", "ordering.space", "schedule", "api", "wire", "config", "env", "observe")),
-            Map.entry(
-                    "offline",
-                    List.of(
-                            "node",
-                            "edge",
-                            "ordering",
-                            "ordering.raft",
-                            "statemachine",
-                            "schedule",
-                            "api",
-                            "wire",
-                            "config",
-                            "env",
-                            "observe",
-                            "text")),
-            Map.entry(
-                    "ordering.raft",
-                    List.of(
-                            "ordering",
-                            "ordering.leader",
-                            "ordering.space",
-                            "api",
-                            "wire",
-                            "config",
-                            "env",
-                            "observe",
-                            "text",
-                            "tls")),
-            Map.entry("ordering.sequencer", List.of("ordering", "api", "wire", "env", "observe")),
-            Map.entry("schedule", List.of("api", "wire")),
-            Map.entry("records", List.of("api", "env", "schedule", "text")),
-            Map.entry("statemachine", List.of("ordering", "schedule", "api", "wire")),
-            Map.entry("edge", List.of("api", "wire", "env", "config", "observe", "ordering", "schedule", "tls")),
-            Map.entry("edge.grpc", List.of("edge", "api", "wire", "env", "client", "tls")),
-            Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "observe.failure", "text", "tls")),
-            Map.entry(
-                    "edge.sqs",
-                    List.of(
-                            "edge",
-                            "edge.http",
-                            "edge.sqs.action",
-                            "edge.sqs.json",
-                            "api",
-                            "wire",
-                            "env",
-                            "config",
-                            "client",
-                            "tls")),
-            Map.entry("edge.sqs.action", List.of("api", "wire")),
-            Map.entry("edge.sqs.json", List.of("edge.http", "edge.sqs.action", "records", "api", "wire", "text")),
-            Map.entry("client", List.of("api", "wire", "config", "env", "text", "tls")),
-            Map.entry("certificate", List.of("env")),
-            Map.entry("outbox", List.of("api", "wire", "env", "client", "text")),
-            Map.entry(
-                    "testing", List.of("api", "wire", "env", "client", "edge", "ordering", "schedule", "statemachine")),
-            Map.entry(
-                    "lab.clock",
-                    List.of("lab.spacetime", "lab.page", "api", "wire", "env", "config", "observe", "text")),
-            Map.entry("lab.causal", List.of("api")),
-            Map.entry("lab.causal.check", List.of("lab.causal")),
-            Map.entry("lab.causal.client", List.of("lab.causal", "lab.causal.wire", "api", "wire", "env", "client")),
-            Map.entry("lab.causal.log", List.of("lab.causal", "lab.causal.wire", "wire", "env")),
-            Map.entry(
-                    "lab.causal.node",
-                    List.of(
-                            "lab.causal",
-                            "lab.causal.log",
-                            "lab.causal.record",
-                            "lab.causal.wire",
-                            "api",
-                            "wire",
-                            "env",
-                            "config",
-                            "observe")),
-            // Judged and drawn from what was written down.
-            Map.entry(
-                    "lab.causal.record",
-                    List.of("lab.causal", "lab.causal.check", "lab.spacetime", "api", "env", "text")),
-            Map.entry("lab.causal.wire", List.of("lab.causal", "api", "wire", "config")),
-            // What the labs draw their runs with; they may import it.
-            Map.entry("lab.spacetime", List.of("api")),
-            Map.entry("lab.page", List.of()),
-            Map.entry(
-                    "node",
-                    List.of(
-                            "api",
-                            "wire",
-                            "env",
-                            "config",
-                            "observe",
-                            "ordering",
-                            "ordering.leader",
-                            "ordering.raft",
-                            "ordering.sequencer",
-                            "ordering.space",
-                            "schedule",
-                            "statemachine",
-                            "edge",
-                            "edge.grpc",
-                            "edge.http",
-                            "edge.sqs",
-                            "edge.sqs.action",
-                            "client",
-                            "text",
-                            "tls"))));
+    /**
+     * The packages of each module. A row has a package, which includes those below it that have no row, and the packages that it may
+     * import. A line that begins with a space continues the row.
+     */
+    private static final Map<String, Map<String, List<String>>> MODULES = Map.of(
+            "client", rows("""
+                    api: internal.text
+                    tls: internal.text internal.tls
+                    client: api tls internal.calls internal.chat internal.connection internal.discovery internal.env
+                      internal.queue internal.text internal.wire internal.worker
+                    internal:
+                    internal.text:
+                    internal.tls: tls
+                    internal.cluster: api
+                    internal.queue: api
+                    internal.env: api tls internal.tls
+                    internal.wire: api internal.cluster internal.queue internal.text
+                    internal.udp: api internal.env internal.wire
+                    internal.discovery: client tls internal.text internal.tls
+                    internal.connection: api client tls internal internal.cluster internal.env internal.queue internal.tls
+                      internal.udp internal.wire
+                    internal.chat: api client internal.connection internal.env internal.wire
+                    internal.worker: api client tls internal.cluster internal.connection internal.env internal.queue
+                      internal.text internal.wire
+                    internal.calls: api client internal.connection internal.queue internal.wire internal.worker
+                    """),
+            "core", rows("""
+                    report: VALUES
+                    wire: VALUES internal.wire
+                    ordering: VALUES internal
+                    schedule: VALUES WIRE
+                    statemachine: VALUES WIRE ordering schedule
+                    waits: VALUES WIRE
+                    inprocess: VALUES WIRE client internal.connection internal.env
+                    """),
+            "server", rows("""
+                    text: internal.text
+                    env: VALUES TLS internal.env
+                    certificate: ENV
+                    config: VALUES TEXT TLS
+                    records: VALUES ENV TEXT schedule
+                    view: VALUES WIRE TEXT
+                    observe: VALUES TEXT
+                    observe.failure: VALUES WIRE TEXT
+                    admin: VALUES WIRE TLS client internal.connection internal.env
+                    ordering.space: VALUES ENV config ordering
+                    ordering.leader: VALUES WIRE ENV config observe ordering ordering.space schedule
+                    ordering.raft: VALUES WIRE ENV TEXT TLS config observe ordering ordering.leader ordering.space
+                    edge: VALUES WIRE ENV TLS config observe ordering schedule waits
+                    edge.grpc: VALUES WIRE ENV TLS client edge inprocess waits
+                    edge.http: VALUES WIRE ENV TEXT TLS edge observe observe.failure view
+                    edge.sqs.action: VALUES WIRE
+                    edge.sqs.json: VALUES WIRE TEXT edge.http edge.sqs.action records view
+                    edge.sqs: VALUES WIRE ENV TLS client config edge edge.http edge.sqs.action edge.sqs.json inprocess
+                      internal.connection waits
+                    node: VALUES WIRE ENV TEXT TLS admin client config edge edge.grpc edge.http edge.sqs edge.sqs.action
+                      internal observe ordering ordering.leader ordering.raft ordering.space schedule statemachine view
+                    offline: VALUES WIRE ENV TEXT config edge node observe ordering ordering.raft schedule statemachine
+                    """),
+            "labs", rows("""
+                    lab.page:
+                    lab.spacetime: VALUES
+                    lab.clock: VALUES WIRE ENV TEXT config observe lab.page lab.spacetime
+                    lab.causal: VALUES
+                    lab.causal.config: TEXT config
+                    lab.causal.check: lab.causal
+                    lab.causal.wire: VALUES WIRE lab.causal lab.causal.config
+                    lab.causal.client: VALUES WIRE ENV client lab.causal lab.causal.wire
+                    lab.causal.log: WIRE ENV lab.causal lab.causal.wire
+                    lab.causal.record: VALUES ENV TEXT lab.causal lab.causal.check lab.spacetime
+                    lab.causal.node: VALUES WIRE ENV lab.causal lab.causal.config lab.causal.log lab.causal.record
+                      lab.causal.wire
+                    lab.sequencer.config: VALUES config
+                    lab.sequencer.net: ENV
+                    lab.sequencer: VALUES WIRE ENV ordering lab.sequencer.net
+                    lab.sequencer.node: VALUES WIRE ENV client internal.connection node observe ordering statemachine
+                      lab.sequencer lab.sequencer.config lab.sequencer.net
+                    """),
+            "outbox",
+                    rows("outbox: api client internal.env internal.queue internal.text internal.wire internal.worker"),
+            "testing", rows("""
+                    testing: VALUES WIRE client inprocess internal.connection internal.env internal.worker ordering
+                      schedule statemachine waits
+                    """));
+
+    private static final Map<String, List<String>> MAY_IMPORT = new TreeMap<>();
+
+    static {
+        MODULES.values().forEach(MAY_IMPORT::putAll);
+    }
+
+    /** The folders below {@code ordering.raft} through which nodes talk, and which of the others each may use. */
+    private static final Map<String, List<String>> BETWEEN_NODES = Map.of(
+            "rpc", List.of(),
+            "rules", List.of("rpc"),
+            "guard", List.of("rpc", "rules"),
+            "tcp", List.of("rpc", "guard"),
+            "grpc", List.of("rpc", "guard"));
 
     /** The packages of the queue core, and which of the others each may use. The package above them may use all. */
     private static final Map<String, List<String>> QUEUE_CORE = Map.ofEntries(
@@ -177,7 +171,12 @@ class ArchitectureTest {
     /** Libraries beside the JDK that a row may use. */
     private static final Map<String, List<String>> LIBRARIES = Map.ofEntries(
             Map.entry("tls", List.of("javax.naming.", "javax.net.ssl.", "javax.security.auth.")),
-            Map.entry("env", List.of("io.netty.", "javax.crypto.", "javax.net.ssl.")),
+            Map.entry("internal.tls", List.of("javax.naming.", "javax.net.ssl.", "javax.security.auth.")),
+            Map.entry("internal.env", List.of("io.netty.", "javax.crypto.", "javax.net.ssl.")),
+            Map.entry("env", List.of("io.netty.", "javax.net.ssl.")),
+            Map.entry("lab.sequencer", List.of("org.slf4j.")),
+            Map.entry("lab.sequencer.net", List.of("io.netty.")),
+            Map.entry("lab.causal.node", List.of("org.slf4j.")),
             Map.entry("certificate", List.of("javax.security.auth.x500.", "org.bouncycastle.")),
             Map.entry("text", List.of("org.snakeyaml.engine.v2.api.YamlUnicodeReader")),
             Map.entry("ordering.raft", List.of("org.apache.ratis.", "javax.net.ssl.")),
@@ -210,6 +209,21 @@ class ArchitectureTest {
 
     private static JavaClasses code;
 
+    /** Reads a table. A word in capitals stands for packages that belong together, of which the client has the first. */
+    private static Map<String, List<String>> rows(String table) {
+        Map<String, List<String>> rows = new TreeMap<>();
+        table.replace("\n ", "")
+                .replace("VALUES", "api internal.cluster internal.queue report")
+                .replace("WIRE", "internal.wire wire")
+                .replace("ENV", "internal.env env")
+                .replace("TEXT", "internal.text text")
+                .replace("TLS", "tls internal.tls")
+                .lines()
+                .map(line -> List.of(line.split(":? +|:")))
+                .forEach(words -> rows.put(words.get(0), words.subList(1, words.size())));
+        return rows;
+    }
+
     @BeforeAll
     static void read() {
         code = new ClassFileImporter()
@@ -224,6 +238,47 @@ class ArchitectureTest {
         Set<String> rows = new TreeSet<>();
         code.forEach(type -> rows.add(row(type.getPackageName())));
         assertThat(rows).as("every package has its row, every row its package").isEqualTo(MAY_IMPORT.keySet());
+    }
+
+    /** Maven then keeps the core without Ratis, and the server without the labs. */
+    @Test
+    void everyPackageIsInTheModuleOfItsRow() {
+        for (JavaClass type : code) {
+            String source = "src/main/java/" + type.getPackageName().replace('.', '/') + "/package-info.java";
+            assertThat(MODULES.entrySet())
+                    .filteredOn(module -> module.getValue().containsKey(row(type.getPackageName())))
+                    .as(type.getName())
+                    .singleElement()
+                    .satisfies(module -> assertThat(Path.of("../ratis-node", module.getKey(), source))
+                            .exists());
+        }
+    }
+
+    @Test
+    void thePackageOfTheClientHasOnlyPublishedTypes() {
+        check(classes()
+                .that()
+                .resideInAnyPackage(ROOT + "client", ROOT + "tls")
+                .and()
+                .areTopLevelClasses()
+                .and()
+                .doNotHaveSimpleName("package-info")
+                .should()
+                .bePublic());
+    }
+
+    @Test
+    void neitherTransportUsesTheOtherAndTheGuardsUseNone() {
+        String raft = ROOT + "ordering.raft.";
+        BETWEEN_NODES.forEach((name, below) -> check(noClasses()
+                .that()
+                .resideInAPackage(raft + name)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(BETWEEN_NODES.keySet().stream()
+                        .filter(other -> !other.equals(name) && !below.contains(other))
+                        .map(other -> raft + other)
+                        .toArray(String[]::new))));
     }
 
     @Test
@@ -364,7 +419,9 @@ class ArchitectureTest {
 
     @Test
     void noCycleOfTheClientHasMoreThanTenClasses() {
-        assertThat(ClassCycles.largest(code, ROOT + "client")).hasSizeLessThanOrEqualTo(10);
+        assertThat(ClassCycles.largest(code.that(JavaClass.Predicates.resideInAnyPackage(CLIENT)), "org.ftqueue"))
+                .hasSizeLessThanOrEqualTo(10);
+        assertThat(ClassCycles.largest(code, ROOT + "internal.wire")).hasSizeLessThanOrEqualTo(10);
         assertThat(ClassCycles.largest(code, ROOT + "wire")).hasSizeLessThanOrEqualTo(10);
     }
 
@@ -423,7 +480,7 @@ class ArchitectureTest {
     void onlyTheEnvironmentTheGrpcPortsAndTheHttpCodecKnowNetty() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackage("org.ftqueue.env..")
+                .resideOutsideOfPackages(ENVIRONMENT)
                 .and()
                 .doNotHaveSimpleName("GrpcServer")
                 .and()
@@ -511,7 +568,9 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 // Certificates have their dates in wall time.
-                .resideOutsideOfPackages("org.ftqueue.env..", "org.ftqueue.tls..")
+                .resideOutsideOfPackage("org.ftqueue..tls")
+                .and()
+                .resideOutsideOfPackages(ENVIRONMENT)
                 .should()
                 .callMethodWhere(calls(System.class, "nanoTime", "currentTimeMillis"))
                 .orShould()
@@ -532,7 +591,9 @@ class ArchitectureTest {
                         "java.util.SplittableRandom")));
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages("org.ftqueue.env..", "org.ftqueue.tls..", "org.ftqueue.certificate")
+                .resideOutsideOfPackages("org.ftqueue..tls", "org.ftqueue.certificate")
+                .and()
+                .resideOutsideOfPackages(ENVIRONMENT)
                 .should()
                 .dependOnClassesThat(isOneOf("java.util.Date")));
     }
@@ -569,7 +630,13 @@ class ArchitectureTest {
     void wireRecordsAndVocabularyAreFinal() {
         check(classes()
                 .that()
-                .resideInAnyPackage("org.ftqueue.api", "org.ftqueue.wire")
+                .resideInAnyPackage(
+                        ROOT + "api",
+                        ROOT + "internal.cluster",
+                        ROOT + "internal.queue",
+                        ROOT + "report",
+                        ROOT + "internal.wire",
+                        ROOT + "wire")
                 .and()
                 .areNotInterfaces()
                 .and()
@@ -583,7 +650,7 @@ class ArchitectureTest {
 
     @Test
     void packagesDoNotKnowEachOtherInCircles() {
-        check(slices().matching("org.ftqueue.(**)").should().beFreeOfCycles());
+        check(slices().assignedFrom(new PackageSlices(List.of(CLIENT))).should().beFreeOfCycles());
     }
 
     private static DescribedPredicate<JavaClass> isOneOf(String... names) {
