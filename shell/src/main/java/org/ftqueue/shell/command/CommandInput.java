@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.ftqueue.shell.command.test.ReadingCommands;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.interactive.PlainShell;
@@ -13,6 +12,7 @@ import org.ftqueue.shell.interactive.TerminalShell;
 import org.ftqueue.shell.interactive.Terminals;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.repl.LineRunner;
 import org.jline.terminal.Terminal;
 import picocli.CommandLine;
@@ -63,7 +63,7 @@ record CommandInput(FtqRoot root, List<String> expressions, Optional<Path> file,
         try (Terminal opened = terminal.get()) {
             CommandLine tree = FtqRoot.tree(environment);
             new TerminalShell(opened, environment, tree, shell::cluster, Prompt.look(shell))
-                    .run(lines, words -> ReadingCommands.includes(tree, words));
+                    .run(lines, words -> ReadingCommand.isIn(tree, words));
         }
     }
 }

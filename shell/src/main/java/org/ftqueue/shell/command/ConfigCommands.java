@@ -16,6 +16,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.SetOption;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
@@ -71,7 +72,7 @@ final class ConfigCommands extends CommandGroup {
                 "  ftq config show --config conf/sequencer-3.yaml --set members.0.port=9000",
                 "  ftq config show --config conf/causal-3.yaml --set dataCentres.1.port=9000"
             })
-    static final class Show extends ShellCommand {
+    static final class Show extends ReadingCommand {
         private static final Table<Setting> TABLE = new Table<Setting>()
                 .column(Column.everywhere("key"), Setting::path)
                 .column(
@@ -110,7 +111,7 @@ final class ConfigCommands extends CommandGroup {
                 "Settings that are allowed but probably unintended cause warnings on standard error."
             },
             footer = {"", "Examples:", "  ftq config check conf/raft-3.yaml"})
-    static final class Check extends ShellCommand {
+    static final class Check extends ReadingCommand {
         @Mixin
         private FileArgument file;
 

@@ -3,7 +3,7 @@ package org.ftqueue.shell.command;
 import java.util.List;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "echo",
         description = "Print a line of text on standard output.",
         footer = {"", "Examples:", "  echo 'Jobs left:'; queue size jobs"})
-final class EchoCommand extends ShellCommand {
+final class EchoCommand extends ReadingCommand {
     @Parameters(arity = "0..*", paramLabel = "TEXT", description = "Words to print, separated by spaces.")
     private List<String> words = List.of();
 

@@ -13,7 +13,6 @@ import java.util.function.ToIntFunction;
 import org.ftqueue.shell.command.chat.OpCode;
 import org.ftqueue.shell.command.cluster.NoQuorum;
 import org.ftqueue.shell.command.queue.QueueHint;
-import org.ftqueue.shell.command.test.ReadingCommands;
 import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
@@ -26,6 +25,7 @@ import org.ftqueue.shell.invocation.FailureReport;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.ShellState;
 import org.ftqueue.shell.render.Output;
@@ -325,10 +325,10 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             return failed(CommandInput.withoutScript(), report);
         }
         Object command = last.commandSpec().userObject();
-        if (readsOnly && command instanceof ShellCommand && !ReadingCommands.includes(last)) {
+        if (readsOnly && command instanceof ShellCommand && !(command instanceof ReadingCommand reading && reading.onlyReads())) {
             return failed(
                     Failure.usage("--within repeats only commands that change nothing, and this '"
-                            + ReadingCommands.name(last)
+                            + last.commandSpec().qualifiedName().substring("ftq ".length())
                             + "' is not one; wait with a command such as 'queue size', and then run it once"),
                     report);
         }

@@ -6,7 +6,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Nearest;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         name = "help",
         description = "Show what a command does, with examples.",
         footer = {"", "Examples:", "  ftq help", "  ftq help queue pop"})
-final class HelpCommand extends ShellCommand {
+final class HelpCommand extends ReadingCommand {
     private static final Set<String> LEAVE = Set.of("quit", "exit");
 
     @Spec

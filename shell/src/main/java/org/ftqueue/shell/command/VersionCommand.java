@@ -3,7 +3,7 @@ package org.ftqueue.shell.command;
 import org.ftqueue.shell.command.support.Versions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
             "'ftq --version' is the same."
         },
         footer = {"", "Examples:", "  ftq version", "  ftq version -o json"})
-final class VersionCommand extends ShellCommand {
+final class VersionCommand extends ReadingCommand {
     @Override
     protected ExitCode run(Invocation shell) {
         return shell.print(Versions.result(shell.environment()));

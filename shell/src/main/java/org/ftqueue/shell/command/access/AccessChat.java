@@ -9,7 +9,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +31,14 @@ import picocli.CommandLine.Parameters;
             "  ftq access chat",
             "  ftq access chat off"
         })
-final class AccessChat extends ShellCommand {
+final class AccessChat extends ReadingCommand {
     @Parameters(arity = "0..1", paramLabel = "MODE", description = "on, open or off. Omit it to show the mode.")
     private @Nullable String word;
+
+    @Override
+    public boolean onlyReads() {
+        return word == null;
+    }
 
     @Override
     protected ExitCode run(Invocation shell) {

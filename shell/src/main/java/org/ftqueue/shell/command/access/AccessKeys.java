@@ -8,7 +8,7 @@ import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Table;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
             "Plain output has four columns, separated by tabs: id, name, made, until."
         },
         footer = {"", "Examples:", "  ftq access keys", "  ftq access keys -o json"})
-final class AccessKeys extends ShellCommand {
+final class AccessKeys extends ReadingCommand {
 
     @Override
     protected ExitCode run(Invocation shell) {

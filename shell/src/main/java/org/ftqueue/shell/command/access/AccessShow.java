@@ -12,7 +12,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.AccessState;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Table;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
             "Plain output has three columns, separated by tabs: name, rights, pattern."
         },
         footer = {"", "Examples:", "  ftq access show", "  ftq access show -o json"})
-final class AccessShow extends ShellCommand {
+final class AccessShow extends ReadingCommand {
     private record Row(String name, String rights, String pattern) {}
 
     private static final Table<Row> TABLE = new Table<Row>()

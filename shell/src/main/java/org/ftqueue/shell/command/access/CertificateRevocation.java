@@ -25,6 +25,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -170,7 +171,7 @@ final class CertificateRevocation {
             },
             footer = {"", "Examples:", "  ftq access revoked-certificates", "  ftq access revoked-certificates -o json"
             })
-    static final class Listing extends ShellCommand {
+    static final class Listing extends ReadingCommand {
         @Override
         protected ExitCode run(Invocation shell) {
             Operations.Done done = new Operations(shell).read(new AccessCommand.Query.RevokedCertificates());

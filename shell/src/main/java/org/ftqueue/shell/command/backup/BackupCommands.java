@@ -7,7 +7,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -25,7 +25,7 @@ public final class BackupCommands extends CommandGroup {
                 "Plain output is the index of the last log entry in the backup."
             },
             footer = {"", "Examples:", "  ftq backup verify monday.ftqb", "  ftq backup verify monday.ftqb -o json"})
-    static final class Verify extends ShellCommand {
+    static final class Verify extends ReadingCommand {
         @Parameters(paramLabel = "FILE", description = "The backup file.")
         private Path file;
 

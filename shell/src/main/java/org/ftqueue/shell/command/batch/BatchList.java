@@ -7,7 +7,7 @@ import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.RowPages;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
             "Plain output has five columns, separated by tabs: name, state, pending, done, failed."
         },
         footer = {"", "Examples:", "  ftq batch list", "  ftq batch list -o json"})
-final class BatchList extends ShellCommand {
+final class BatchList extends ReadingCommand {
     @Override
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);

@@ -9,7 +9,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
             "  ftq batch show import-7",
             "  ftq batch show import-7 --wait 1h -o json | jq .failed"
         })
-final class BatchShow extends ShellCommand {
+final class BatchShow extends ReadingCommand {
     @Mixin
     private BatchArgument argument = new BatchArgument();
 

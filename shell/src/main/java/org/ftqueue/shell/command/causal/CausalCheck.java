@@ -10,7 +10,7 @@ import org.ftqueue.lab.causal.record.RecordedRun;
 import org.ftqueue.lab.causal.record.RunHistory;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
             "Plain output has two columns, separated by a tab: guarantee, result."
         },
         footer = {"", "Examples:", "  ftq causal check", "  ftq causal check /tmp/run -o json"})
-final class CausalCheck extends ShellCommand {
+final class CausalCheck extends ReadingCommand {
     private static final List<Column> COLUMNS =
             List.of(Column.everywhere("guarantee"), Column.everywhere("result"), Column.notPlain("found"));
 

@@ -23,7 +23,7 @@ import org.ftqueue.shell.environment.InputLine;
 import org.ftqueue.shell.environment.RunView;
 import org.ftqueue.shell.interactive.Terminals;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.repl.LineSource;
 import org.ftqueue.shell.repl.PromptLoop;
 import org.ftqueue.text.TextLines;
@@ -60,7 +60,7 @@ import picocli.CommandLine.Parameters;
             "The home of alice (or A) is data centre 1, and the home of bob (or B) is data centre 2.",
             "For other clients, use --home."
         })
-final class CausalClientCommand extends ShellCommand {
+final class CausalClientCommand extends ReadingCommand {
     private static final Map<String, String> HOMES = Map.of("alice", "1", "bob", "2");
     private static final Map<String, String> SHORT = Map.of("a", "alice", "b", "bob");
     private static final Path STANDARD_INPUT = Path.of("-");
@@ -96,6 +96,14 @@ final class CausalClientCommand extends ShellCommand {
 
     @Mixin
     private RunOption run;
+
+    @Override
+    public boolean onlyReads() {
+        return !words.isEmpty()
+                && Typed.parse(words).stream()
+                        .allMatch(each ->
+                                each instanceof Typed.Read || each instanceof Typed.Get || each instanceof Typed.Context);
+    }
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException {

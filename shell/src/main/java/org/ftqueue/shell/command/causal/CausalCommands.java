@@ -5,7 +5,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.RunView;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.render.Format;
 import picocli.CommandLine.Command;
@@ -54,7 +54,7 @@ public final class CausalCommands extends CommandGroup {
                 "  ftq causal status --config conf/causal-3.yaml -o json",
                 "  ftq watch 1 causal status"
             })
-    static final class Status extends ShellCommand {
+    static final class Status extends ReadingCommand {
         @Mixin
         private RunOption run;
 

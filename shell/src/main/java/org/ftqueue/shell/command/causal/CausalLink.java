@@ -19,7 +19,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunView;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "  ftq causal link 1 3 cut",
             "  ftq causal link 1 3 heal"
         })
-final class CausalLink extends ShellCommand {
+final class CausalLink extends ReadingCommand {
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("from"),
             Column.everywhere("to"),
@@ -98,6 +98,11 @@ final class CausalLink extends ShellCommand {
 
     @Mixin
     private RunOption run;
+
+    @Override
+    public boolean onlyReads() {
+        return action == null || action.equals("show");
+    }
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException {

@@ -11,6 +11,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.local.LocalProcess.Signal;
@@ -50,7 +51,7 @@ final class CausalLocal extends CommandGroup {
                 "Plain output has six columns, separated by tabs: id, state, time, shown, stalled, process."
             },
             footer = {"", "Examples:", "  ftq causal local status", "  ftq causal local status -o json"})
-    static final class Status extends ShellCommand {
+    static final class Status extends ReadingCommand {
         @Override
         protected ExitCode run(Invocation shell) throws IOException {
             LocalRun run = RunOption.local(shell);

@@ -9,7 +9,7 @@ import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.tls.IdentityFile;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.TlsFiles;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  ftq cert show tls.crt --private-key tls.key --authority ca.crt",
             "  ftq cert show company-root.crt -o json"
         })
-final class CertShow extends ShellCommand {
+final class CertShow extends ReadingCommand {
     @Parameters(paramLabel = "FILE", arity = "0..*", description = "Files to show (default: all in the directory).")
     private List<Path> files = List.of();
 

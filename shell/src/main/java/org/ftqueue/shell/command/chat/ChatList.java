@@ -6,7 +6,7 @@ import org.ftqueue.api.AccountPage.AccountSummary;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Table;
 import picocli.CommandLine.Command;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  ftq chat list --regex '(alice|bob)[0-9]*'",
             "  ftq chat list -o json"
         })
-final class ChatList extends ShellCommand {
+final class ChatList extends ReadingCommand {
     private static final Pattern REGEX_SIGN = Pattern.compile("\\.[*?]|[\\[(|+^$]|\\\\[dws]");
     private static final Table<AccountSummary> TABLE = new Table<AccountSummary>()
             .column(Column.everywhere("id"), AccountSummary::id)

@@ -4,7 +4,7 @@ import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import picocli.CommandLine.Command;
 
@@ -42,7 +42,7 @@ public final class ClusterCommands extends CommandGroup {
                 "A narrow terminal shows fewer columns; -o json and -o csv have all of them."
             },
             footer = {"", "Examples:", "  ftq cluster status", "  ftq cluster status -o json --connect 127.0.0.1:7201"})
-    static final class Status extends ShellCommand {
+    static final class Status extends ReadingCommand {
         @Override
         protected ExitCode run(Invocation shell) {
             shell.raftCluster("'cluster status'");

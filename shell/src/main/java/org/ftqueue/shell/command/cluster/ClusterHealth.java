@@ -10,7 +10,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Unheard;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
             "The quorum is tested with a linearizable read, not taken from the status that nodes report."
         },
         footer = {"", "Examples:", "  ftq cluster health", "  ftq cluster health --deadline 2s || echo unhealthy"})
-final class ClusterHealth extends ShellCommand {
+final class ClusterHealth extends ReadingCommand {
 
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {

@@ -10,7 +10,7 @@ import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
             "Plain output has four columns, separated by tabs: id, incarnation, role, address."
         },
         footer = {"", "Examples:", "  ftq cluster members", "  ftq cluster members -o json"})
-final class ClusterMembers extends ShellCommand {
+final class ClusterMembers extends ReadingCommand {
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("id"),
             Column.everywhere("incarnation").rank(3),

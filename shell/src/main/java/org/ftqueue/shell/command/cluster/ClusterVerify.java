@@ -8,7 +8,7 @@ import org.ftqueue.shell.command.cluster.ReplicaDigests.Replica;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
             "code is 4 if one does not answer."
         },
         footer = {"", "Examples:", "  ftq cluster verify", "  ftq cluster verify -o json"})
-final class ClusterVerify extends ShellCommand {
+final class ClusterVerify extends ReadingCommand {
 
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {

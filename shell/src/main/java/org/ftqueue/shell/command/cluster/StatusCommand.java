@@ -9,7 +9,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.environment.Unheard;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
             "exit code 4 unless all of its members take part."
         },
         footer = {"", "Examples:", "  ftq status", "  ftq watch 1 status"})
-public final class StatusCommand extends ShellCommand {
+public final class StatusCommand extends ReadingCommand {
 
     @Override
     protected ExitCode run(Invocation shell) {

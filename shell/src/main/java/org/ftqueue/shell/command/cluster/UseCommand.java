@@ -11,7 +11,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.StateDirectory;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  ftq use 10.0.0.11:7201 --certificate ann.pem      the same with TLS; the path is remembered",
             "  ftq use --forget staging"
         })
-public final class UseCommand extends ShellCommand {
+public final class UseCommand extends ReadingCommand {
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("name"),
             Column.everywhere("current").rank(1),
@@ -60,6 +60,11 @@ public final class UseCommand extends ShellCommand {
 
     @Option(names = "--forget", paramLabel = "NAME", description = "Remove a context, and its copy of a key.")
     private String forgotten;
+
+    @Override
+    public boolean onlyReads() {
+        return context == null && forgotten == null;
+    }
 
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {

@@ -13,7 +13,7 @@ import org.ftqueue.shell.command.definitions.file.DefinitionsReader;
 import org.ftqueue.shell.command.definitions.file.Overlaps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import picocli.CommandLine.Command;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "Exits with code 7 after a line for each mistake."
         },
         footer = {"", "Examples:", "  ftq definitions check queues.yaml", "  ftq definitions check teams/*.yaml"})
-final class DefinitionsCheck extends ShellCommand {
+final class DefinitionsCheck extends ReadingCommand {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Files of definitions, in YAML or JSON.")
     private List<Path> files = List.of();
 

@@ -5,7 +5,7 @@ import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.DefinitionsReader;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  ftq definitions diff queues.yaml",
             "  ftq definitions diff queues.yaml --exit-code -o json"
         })
-final class DefinitionsDiff extends ShellCommand {
+final class DefinitionsDiff extends ReadingCommand {
     @Parameters(paramLabel = "FILE", description = "File of definitions, in YAML or JSON.")
     private Path file = Path.of("");
 

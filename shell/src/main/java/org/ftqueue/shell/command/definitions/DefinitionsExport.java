@@ -17,7 +17,7 @@ import org.ftqueue.shell.command.definitions.file.QueueDefaults;
 import org.ftqueue.shell.command.definitions.file.Scope;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "  ftq definitions export > queues.yaml",
             "  ftq definitions export 'shop.*' 'billing.*'"
         })
-final class DefinitionsExport extends ShellCommand {
+final class DefinitionsExport extends ReadingCommand {
     @Parameters(
             paramLabel = "GLOB",
             description = "Patterns for queue labels, which become the file's scope (default: *).")

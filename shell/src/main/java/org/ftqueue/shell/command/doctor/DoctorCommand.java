@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.doctor;
 import java.io.IOException;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "  ftq doctor --config conf/raft-3.yaml --id n1     before a node is started",
             "  ftq doctor --connect 127.0.0.1:7201 -o json"
         })
-public final class DoctorCommand extends ShellCommand {
+public final class DoctorCommand extends ReadingCommand {
     @Mixin
     private SubjectOptions subject;
 

@@ -14,7 +14,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  ftq group list imports --count 1000 -o csv",
             "  ftq group list imports --group acme"
         })
-final class GroupList extends ShellCommand implements DashedWords {
+final class GroupList extends ReadingCommand implements DashedWords {
     @Parameters(index = "0", paramLabel = "LABEL", description = "Label of the fair queue.")
     private String label = "";
 

@@ -16,6 +16,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.local.LocalCluster;
@@ -60,7 +61,7 @@ public final class LocalCommands extends CommandGroup {
                 "A narrow terminal shows fewer columns; -o json and -o csv have all of them."
             },
             footer = {"", "Examples:", "  ftq local status", "  ftq local status -o json"})
-    static final class Status extends ShellCommand {
+    static final class Status extends ReadingCommand {
         @Override
         protected ExitCode run(Invocation shell) throws IOException {
             LocalCluster cluster = shell.localCluster();

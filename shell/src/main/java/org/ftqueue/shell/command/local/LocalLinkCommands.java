@@ -19,6 +19,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.ShellState;
 import org.ftqueue.shell.local.LocalCluster;
@@ -72,7 +73,7 @@ final class LocalLinkCommands {
                 "  ftq local link n1 n2 slow 200ms",
                 "  ftq local link n1 n2 heal"
             })
-    static final class Between extends ShellCommand {
+    static final class Between extends ReadingCommand {
         @Parameters(
                 index = "0",
                 arity = "0..1",
@@ -97,6 +98,11 @@ final class LocalLinkCommands {
                 paramLabel = "DELAY",
                 description = "With slow: the latency to add, such as 200ms.")
         private String delay;
+
+        @Override
+        public boolean onlyReads() {
+            return action == null || action.equals("show");
+        }
 
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {

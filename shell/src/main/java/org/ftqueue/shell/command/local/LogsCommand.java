@@ -5,11 +5,11 @@ import java.util.List;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import picocli.CommandLine.Option;
 
 /** The end of the log of one process of this machine. */
-public abstract class LogsCommand extends ShellCommand {
+public abstract class LogsCommand extends ReadingCommand {
     @Option(
             names = "-n",
             paramLabel = "LINES",

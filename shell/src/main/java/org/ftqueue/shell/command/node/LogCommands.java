@@ -9,7 +9,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 public final class LogCommands extends CommandGroup {
 
     /** A command that looks into the directory of a stopped node. */
-    private abstract static class Look extends ShellCommand {
+    private abstract static class Look extends ReadingCommand {
         @Parameters(paramLabel = "DIR", description = "Data directory of the node, which contains node.json.")
         private Path directory;
 

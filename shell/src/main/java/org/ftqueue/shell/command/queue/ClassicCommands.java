@@ -10,6 +10,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
@@ -61,7 +62,7 @@ public final class ClassicCommands {
             name = "qId",
             description = "Print the id of the queue with this int label, or -1 if there is none.",
             footer = {"", "Examples:", "  ftq qId 7"})
-    public static final class Id extends ShellCommand implements DashedWords {
+    public static final class Id extends ReadingCommand implements DashedWords {
         @Parameters(paramLabel = "LABEL", description = "Label of the queue: any 32-bit integer.")
         private int label;
 
@@ -115,7 +116,7 @@ public final class ClassicCommands {
             name = "qTop",
             description = "Print the head of a queue without removing it.",
             footer = {"", "Examples:", "  ftq qTop \"$(ftq qId 7)\""})
-    public static final class Top extends ShellCommand implements DashedWords {
+    public static final class Top extends ReadingCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
         private int id;
 
@@ -133,7 +134,7 @@ public final class ClassicCommands {
             name = "qSize",
             description = "Print the number of items in a queue.",
             footer = {"", "Examples:", "  ftq qSize \"$(ftq qId 7)\""})
-    public static final class Size extends ShellCommand implements DashedWords {
+    public static final class Size extends ReadingCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
         private int id;
 

@@ -16,6 +16,7 @@ import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.render.Field;
@@ -126,7 +127,7 @@ public final class QueueCommands extends CommandGroup {
             name = "id",
             description = "Print the id of a queue; exit code 1 if there is none.",
             footer = {"", "Examples:", "  ftq queue id jobs", "  ftq queue id jobs || ftq queue create jobs"})
-    static final class Id extends ShellCommand implements DashedWords {
+    static final class Id extends ReadingCommand implements DashedWords {
         @Mixin
         private LabelArgument argument;
 
@@ -152,7 +153,7 @@ public final class QueueCommands extends CommandGroup {
             name = "top",
             description = "Print the head of a queue without removing it (peek); exit code 3 if no item is ready.",
             footer = {"", "Examples:", "  ftq queue top jobs", "  ftq queue top jobs --stale"})
-    static final class Top extends ShellCommand implements DashedWords {
+    static final class Top extends ReadingCommand implements DashedWords {
         @Mixin
         private QueueArgument argument;
 
@@ -173,7 +174,7 @@ public final class QueueCommands extends CommandGroup {
             name = "size",
             description = "Print how many items of a queue are ready. Leased and delayed items are not counted.",
             footer = {"", "Examples:", "  ftq queue size jobs", "  ftq queue size jobs --stale"})
-    static final class Size extends ShellCommand implements DashedWords {
+    static final class Size extends ReadingCommand implements DashedWords {
         @Mixin
         private QueueArgument argument;
 

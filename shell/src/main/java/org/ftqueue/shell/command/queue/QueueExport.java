@@ -15,7 +15,7 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.jobfile.ExportLines;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Output;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             "  ftq queue export jobs --state dead --match 'timed out'",
             "  ftq queue export jobs --group acme"
         })
-final class QueueExport extends ShellCommand implements DashedWords {
+final class QueueExport extends ReadingCommand implements DashedWords {
     private static final String OMITTED_ATTRIBUTES = "FTQueue.OmittedAttributes";
 
     @Mixin

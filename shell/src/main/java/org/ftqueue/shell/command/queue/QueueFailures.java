@@ -15,7 +15,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
             "  ftq queue failures jobs --delete 5f0c2a9e41b7 --state dead",
             "  ftq queue failures -o json"
         })
-final class QueueFailures extends ShellCommand implements DashedWords {
+final class QueueFailures extends ReadingCommand implements DashedWords {
     private static final int TABLE_ROWS = 100;
     private static final int WIDTH_FOR_ALL_COLUMNS = 120;
 
@@ -74,6 +74,11 @@ final class QueueFailures extends ShellCommand implements DashedWords {
 
     @Mixin
     private GroupOption group = new GroupOption();
+
+    @Override
+    public boolean onlyReads() {
+        return retry == null && delete == null;
+    }
 
     @Override
     protected ExitCode run(Invocation shell) {

@@ -21,7 +21,7 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Format;
@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
             "  ftq queue items --state leased         leased items and their holders, in all queues",
             "  ftq queue items jobs --match order-7 -o json"
         })
-final class QueueItems extends ShellCommand implements DashedWords {
+final class QueueItems extends ReadingCommand implements DashedWords {
     private static final int TABLE_ITEMS = 100;
 
     /** The widths of a table depend on all its rows, so a long listing is printed as several tables. */

@@ -8,7 +8,7 @@ import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Command;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "  ftq queue limits --max-items 1000000",
             "  ftq queue limits --max-bytes none"
         })
-final class QueueLimitsCommand extends ShellCommand {
+final class QueueLimitsCommand extends ReadingCommand {
     @Option(names = "--max-queues", paramLabel = "N", description = "Maximum number of queues.")
     private Integer maxQueues;
 
@@ -47,11 +47,15 @@ final class QueueLimitsCommand extends ShellCommand {
     private Long maxBytes;
 
     @Override
+    public boolean onlyReads() {
+        return maxQueues == null && maxItems == null && maxBytes == null;
+    }
+
+    @Override
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);
-        boolean change = maxQueues != null || maxItems != null || maxBytes != null;
         boolean complete = maxQueues != null && maxItems != null && maxBytes != null;
-        if (!change) {
+        if (onlyReads()) {
             var done = operations.read(new QueueCommand.Query.Limits(), false);
             return print(operations, Replies.limits(done.applied()), done);
         }

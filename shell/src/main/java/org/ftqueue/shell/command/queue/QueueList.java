@@ -10,7 +10,7 @@ import org.ftqueue.internal.wire.queue.SettingTable;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "Plain output has three columns, separated by tabs: id, label, ready."
         },
         footer = {"", "Examples:", "  ftq queue list", "  ftq queue list 'job*'", "  ftq queue list -o json"})
-final class QueueList extends ShellCommand {
+final class QueueList extends ReadingCommand {
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("id"),
             Column.everywhere("label"),

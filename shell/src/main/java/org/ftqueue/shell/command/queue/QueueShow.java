@@ -10,7 +10,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Mixin;
             "Plain output has the first seven columns, separated by tabs."
         },
         footer = {"", "Examples:", "  ftq queue show jobs", "  ftq queue show jobs -o json"})
-final class QueueShow extends ShellCommand implements DashedWords {
+final class QueueShow extends ReadingCommand implements DashedWords {
     @Mixin
     private QueueArgument argument;
 

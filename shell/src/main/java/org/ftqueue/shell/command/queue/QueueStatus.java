@@ -18,7 +18,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.StaleReads;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -47,7 +47,7 @@ import picocli.CommandLine.Mixin;
             "  ftq queue status reports 3-1042",
             "  ftq queue status reports 3-1042 --wait 30s -o json | jq -r .result"
         })
-final class QueueStatus extends ShellCommand implements DashedWords {
+final class QueueStatus extends ReadingCommand implements DashedWords {
     @Mixin
     private ItemArguments arguments = new ItemArguments();
 

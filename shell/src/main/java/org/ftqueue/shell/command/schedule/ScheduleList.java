@@ -21,7 +21,7 @@ import org.ftqueue.shell.command.queue.ItemColumns;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Fitting;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Command;
             "Plain output has six columns, separated by tabs: name, when, queue, next, last, result."
         },
         footer = {"", "Examples:", "  ftq schedule list", "  ftq schedule list -o json"})
-final class ScheduleList extends ShellCommand {
+final class ScheduleList extends ReadingCommand {
     private static final int LONGEST_FLAGS = 200;
 
     /** Programs find only times in the column {@code next}, and the pause in a column of its own. */

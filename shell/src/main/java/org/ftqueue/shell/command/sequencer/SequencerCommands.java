@@ -7,7 +7,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import picocli.CommandLine.Command;
 
@@ -52,7 +52,7 @@ public final class SequencerCommands extends CommandGroup {
                 "  ftq sequencer status --connect udp://127.0.0.1:7601 -o json",
                 "  ftq watch 1 sequencer status"
             })
-    static final class Status extends ShellCommand {
+    static final class Status extends ReadingCommand {
         @Override
         protected ExitCode run(Invocation shell) {
             group(shell.cluster());

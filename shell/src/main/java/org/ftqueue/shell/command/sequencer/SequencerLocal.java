@@ -12,7 +12,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.local.LocalGroup;
 import org.ftqueue.shell.local.LocalProcess.Signal;
@@ -62,7 +62,7 @@ final class SequencerLocal extends CommandGroup {
                 "waiting, missing, process."
             },
             footer = {"", "Examples:", "  ftq sequencer local status", "  ftq sequencer local status -o json"})
-    static final class Status extends ShellCommand {
+    static final class Status extends ReadingCommand {
         @Override
         protected ExitCode run(Invocation shell) throws IOException {
             LocalGroup group = group(shell);

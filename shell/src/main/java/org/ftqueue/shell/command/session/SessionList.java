@@ -7,7 +7,7 @@ import org.ftqueue.api.SessionInfo;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Table;
 import picocli.CommandLine.Command;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
             "  ftq session list --identity billing --idle 10m",
             "  ftq session list -o json"
         })
-final class SessionList extends ShellCommand {
+final class SessionList extends ReadingCommand {
     @Mixin
     private SessionFilter filter = new SessionFilter();
 

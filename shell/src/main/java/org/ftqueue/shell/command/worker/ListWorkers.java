@@ -7,7 +7,7 @@ import org.ftqueue.shell.command.worker.ClusterWorkers.Row;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "name, state, running, milliseconds since it was heard, queues, identity, address, node."
         },
         footer = {"", "Examples:", "  ftq worker list", "  ftq worker list jobs", "  ftq worker list -o json"})
-final class ListWorkers extends ShellCommand implements DashedWords {
+final class ListWorkers extends ReadingCommand implements DashedWords {
     private static final Table<Row> TABLE = new Table<Row>()
             .column(Column.everywhere("name"), row -> unlessEmpty(row.worker().name()))
             .column(Column.everywhere("state"), row -> row.worker().state().word())

@@ -1,28 +1,15 @@
-package org.ftqueue.shell.command.test;
+package org.ftqueue.shell.invocation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.ftqueue.shell.environment.TestEnvironment;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
-import picocli.CommandLine.ParseResult;
 
-class ReadingCommandsTest {
+class ReadingCommandTest {
     private static final CommandLine TREE = TestEnvironment.tree();
-
-    @Test
-    void eachNameIsACommand() {
-        assertThat(ReadingCommands.names()).allSatisfy(name -> {
-            CommandLine command = TREE;
-            for (String word : name.split(" ")) {
-                assertThat(command.getSubcommands()).containsKey(word);
-                command = command.getSubcommands().get(word);
-            }
-        });
-    }
 
     @ParameterizedTest
     @CsvSource({
@@ -41,14 +28,12 @@ class ReadingCommandsTest {
         "causal client bob read put a b, false",
         "causal client bob -f file, false",
         "access chat off, false",
+        "use, true",
+        "use --forget five, false",
         "use five, false"
     })
     void someCommandsOnlyReadInSomeForms(String line, boolean reads) {
-        ParseResult parsed = TREE.parseArgs(line.split(" "));
-        while (parsed.hasSubcommand()) {
-            parsed = parsed.subcommand();
-        }
-        assertThat(ReadingCommands.includes(parsed)).isEqualTo(reads);
+        assertThat(ReadingCommand.isIn(TREE, List.of(line.split(" ")))).isEqualTo(reads);
     }
 
     @ParameterizedTest
@@ -62,6 +47,6 @@ class ReadingCommandsTest {
         "queue list --unknown, false"
     })
     void theTypedWordsDecideWhetherACommandMayPage(String line, boolean pages) {
-        assertThat(ReadingCommands.includes(TREE, List.of(line.split(" ")))).isEqualTo(pages);
+        assertThat(ReadingCommand.isIn(TREE, List.of(line.split(" ")))).isEqualTo(pages);
     }
 }
