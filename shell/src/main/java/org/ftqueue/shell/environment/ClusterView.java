@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.admin.ClusterProbe;
@@ -193,6 +195,30 @@ public record ClusterView(List<Member> members, Duration silenceLimit, Optional<
 
     public List<NodeStatus> answering() {
         return members.stream().flatMap(member -> member.status().stream()).toList();
+    }
+
+    /** Returns the address at which a node has given this answer. */
+    public NodeAddress addressOf(NodeStatus answer) {
+        return members.stream()
+                .filter(member -> member.id().equals(Optional.of(answer.id())))
+                .findFirst()
+                .orElseThrow()
+                .address();
+    }
+
+    /**
+     * Sends a further question to all answering nodes at once. Blocks until each question has completed.
+     *
+     * @return the answers by the name of the node, in the order of the members; it lacks a node whose question has failed
+     */
+    public <T> Map<String, T> ask(Function<NodeAddress, CompletableFuture<T>> question) {
+        Map<String, CompletableFuture<Optional<T>>> asked = new LinkedHashMap<>();
+        for (NodeStatus node : answering()) {
+            asked.put(node.id().value(), question.apply(addressOf(node)).handle((answer, failure) -> Optional.ofNullable(answer)));
+        }
+        Map<String, T> answers = new LinkedHashMap<>();
+        asked.forEach((node, future) -> future.join().ifPresent(answer -> answers.put(node, answer)));
+        return answers;
     }
 
     /** Those that do not answer, each as {@code n2 (127.0.0.1:7202)}, or its address alone while no id is known. */

@@ -184,9 +184,8 @@ public final class InviteCommand extends ShellCommand {
 
     /** Returns the addresses that this command was given, and those of the members that have answered it directly. */
     private static List<NodeAddress> addresses(Invocation shell, ClusterView view) {
-        Stream<NodeAddress> members = view.members().stream()
-                .filter(member -> member.status().isPresent())
-                .map(ClusterView.Member::address)
+        Stream<NodeAddress> members = view.answering().stream()
+                .map(view::addressOf)
                 .filter(address -> address.relay().isEmpty());
         return Stream.concat(shell.cluster().nodes().stream(), members)
                 .map(NodeAddress::toString)

@@ -47,7 +47,7 @@ public final class ClusterCommands extends CommandGroup {
         protected ExitCode run(Invocation shell) {
             shell.raftCluster("'cluster status'");
             ClusterView view = shell.view();
-            shell.print(NodeTable.of(view, LogEnds.ask(view)));
+            shell.print(NodeTable.ask(view));
             CutOffNodes.remark(view, shell);
             ReportedTransport.remark(view, shell);
             return view.answering().isEmpty() ? ExitCode.UNAVAILABLE : ExitCode.APPLIED;

@@ -1,9 +1,13 @@
 package org.ftqueue.shell.command.cluster;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.report.NodeDisk;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -44,21 +48,21 @@ final class ClusterHealth extends ReadingCommand {
         boolean complete = view.leader().isPresent() && silent.isEmpty() && unheard.isEmpty() && stalled.isEmpty();
         String cutOff = unheard.describe().map(text -> "; " + text).orElse("");
         String hanging = stalled.isEmpty() ? "" : "; the disk hangs on: " + String.join(", ", stalled);
-        SlowDisks slow = SlowDisks.of(view);
+        Map<String, NodeDisk> slow = slowDisks(view);
         String health = !quorum ? "no quorum" : complete ? "healthy" : "degraded";
         String stuck = quorum
                 ? ""
-                : StuckElection.explain(view).map(line -> "; " + line).orElse("");
+                : stuckElection(view).map(line -> "; " + line).orElse("");
         shell.print(Result.one(
                 Field.everywhere(
-                        "summary", health + ": " + details(view, silent) + cutOff + hanging + slow.clause() + stuck),
+                        "summary", health + ": " + details(view, silent) + cutOff + hanging + clause(slow) + stuck),
                 Field.onlyData("health", health),
                 Field.onlyData("nodes", view.members().size()),
                 Field.onlyData("answering", view.answering().size()),
                 Field.onlyData("leader", view.leader().map(leader -> leader.id())),
                 Field.onlyData("silent", new Cell.Names(silent)),
                 Field.onlyData("stalled", new Cell.Names(stalled)),
-                Field.onlyData("slow", new Cell.Names(slow.names())),
+                Field.onlyData("slow", new Cell.Names(List.copyOf(slow.keySet()))),
                 Field.onlyData("unheard", new Cell.Names(unheard.names()))));
         return !quorum ? ExitCode.UNAVAILABLE : complete ? ExitCode.APPLIED : ExitCode.REJECTED;
     }
@@ -69,6 +73,27 @@ final class ClusterHealth extends ReadingCommand {
                 .orElse(", none of them leads");
         String missing = silent.stream().collect(Collectors.joining(", ", "; not answering: ", ""));
         return view.countOfAnswering() + leader + (silent.isEmpty() ? "" : missing);
+    }
+
+    private static String clause(Map<String, NodeDisk> slow) {
+        return slow.isEmpty()
+                ? ""
+                : slow.entrySet().stream()
+                        .map(node -> node.getKey() + " (fsync " + node.getValue().fsyncMillis() + " ms)")
+                        .collect(Collectors.joining(", ", "; the disk is slow on: ", ""));
+    }
+
+    private static Map<String, NodeDisk> slowDisks(ClusterView view) {
+        Map<String, NodeDisk> disks = view.ask(node -> NodeProbe.disk(node, Invocation.NODE_PATIENCE));
+        disks.values().removeIf(disk -> !disk.slow());
+        return disks;
+    }
+
+    private static Optional<String> stuckElection(ClusterView view) {
+        boolean changing = view.ask(node -> NodeProbe.membership(node, Invocation.NODE_PATIENCE)).values().stream()
+                .anyMatch(members -> members.changing());
+        boolean secured = view.members().stream().anyMatch(member -> member.address().tls().isPresent());
+        return StuckElection.explain(view, changing, secured);
     }
 
     private static boolean strictReadWorks(Invocation shell) {

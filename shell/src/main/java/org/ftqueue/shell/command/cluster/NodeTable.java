@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.internal.cluster.Endpoints;
 import org.ftqueue.internal.cluster.NodeStatus;
@@ -14,6 +15,7 @@ import org.ftqueue.internal.text.Durations;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ClusterView.Member;
 import org.ftqueue.shell.environment.Unheard;
+import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalProcess;
@@ -28,18 +30,23 @@ import org.ftqueue.wire.LogEnd;
 public final class NodeTable {
     private NodeTable() {}
 
-    /** Returns the table of {@code cluster status}. */
-    public static Result of(ClusterView view, LogEnds logs) {
+    /** Returns the table of {@code cluster status}. Blocks while it asks the nodes where their logs end. */
+    public static Result ask(ClusterView view) {
+        return of(view, view.ask(node -> NodeProbe.logEnd(node, Invocation.NODE_PATIENCE)));
+    }
+
+    /** @param logs the end of each log that is known, by the name of the node */
+    static Result of(ClusterView view, Map<String, LogEnd> logs) {
         return result(
                 withSqs(table(view, Optional.empty()), view)
                         .column(
                                 Column.notPlain("lastIndex")
                                         .titled("last index")
                                         .rank(5),
-                                member -> logs.of(member).map(LogEnd::index))
+                                member -> Optional.ofNullable(logs.get(member.name())).map(LogEnd::index))
                         .column(
                                 Column.notPlain("lastTerm").titled("last term").rank(5),
-                                member -> logs.of(member).map(LogEnd::term)),
+                                member -> Optional.ofNullable(logs.get(member.name())).map(LogEnd::term)),
                 view);
     }
 

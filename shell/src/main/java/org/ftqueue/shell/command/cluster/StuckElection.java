@@ -2,33 +2,16 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.invocation.Invocation;
 
 /** Names the states in which a change of members keeps the running nodes from electing a leader, and the command that ends each. */
 final class StuckElection {
     private StuckElection() {}
 
-    /** Returns cause and remedy in one line; empty if no change of members explains the view. Asks the answering nodes once more. */
-    static Optional<String> explain(ClusterView view) {
-        List<CompletableFuture<Boolean>> changing = view.members().stream()
-                .filter(member -> member.status().isPresent())
-                .map(member -> NodeProbe.membership(member.address(), Invocation.NODE_PATIENCE)
-                        .handle((members, silent) -> silent == null && members.changing()))
-                .toList();
-        return explain(
-                view,
-                changing.stream().anyMatch(CompletableFuture::join),
-                view.members().stream()
-                        .anyMatch(member -> member.address().tls().isPresent()));
-    }
-
     /**
-     * Does the same without asking.
+     * Returns cause and remedy in one line; empty if no change of members explains the view.
      *
      * @param changing whether the log of an answering node ends in a joint configuration
      * @param secured  whether the nodes use TLS

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.HostAndPort;
+import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.Loopback;
 import org.ftqueue.config.NodeConfig;
@@ -28,23 +29,18 @@ record Exposure(boolean beyondLoopback, boolean tls, Optional<Boolean> accessCon
                 file.stream().flatMap(config -> config.nodes().stream()).map(NodeConfig::bind);
         // A node with a loopback host and the bind 0.0.0.0, as in a container, is known only by the address at which it
         // answers.
-        Stream<String> reached = view.members().stream()
-                .filter(member -> member.status().isPresent())
-                .map(member -> member.address().host());
+        Stream<String> reached = view.answering().stream().map(node -> view.addressOf(node).host());
         boolean tls = cluster.nodes().get(0).tls().isPresent();
         return new Exposure(
                 !Stream.of(reported, bound, reached).flatMap(hosts -> hosts).allMatch(Loopback::is),
                 tls,
-                view.leader().flatMap(leader -> tls ? accessControl(view, timeout) : Optional.of(false)));
+                view.leader().flatMap(leader -> tls ? accessControl(view.addressOf(leader), timeout) : Optional.of(false)));
     }
 
-    private static Optional<Boolean> accessControl(ClusterView view, Duration timeout) {
-        return view.members().stream()
-                .filter(member -> member.status().equals(view.leader()))
-                .findFirst()
-                .flatMap(leader -> NodeProbe.accessRules(leader.address(), timeout)
-                        .handle((rules, unanswered) -> Optional.ofNullable(rules))
-                        .join())
+    private static Optional<Boolean> accessControl(NodeAddress leader, Duration timeout) {
+        return NodeProbe.accessRules(leader, timeout)
+                .handle((rules, unanswered) -> Optional.ofNullable(rules))
+                .join()
                 .map(AccessRules::enabled);
     }
 }

@@ -4,9 +4,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -30,20 +27,7 @@ record SpaceCheck(Supplier<Map<String, NodeSpace>> nodes) implements Check {
 
     /** Returns the check for a cluster. It leaves out nodes that do not answer, which other checks report. */
     static SpaceCheck of(Supplier<ClusterView> look, Duration timeout) {
-        return new SpaceCheck(() -> {
-            Map<String, CompletableFuture<Optional<NodeSpace>>> asked = new TreeMap<>();
-            for (ClusterView.Member member : look.get().members()) {
-                if (member.status().isPresent()) {
-                    asked.put(
-                            member.name(),
-                            NodeProbe.space(member.address(), timeout)
-                                    .handle((space, failure) -> Optional.ofNullable(space)));
-                }
-            }
-            Map<String, NodeSpace> answers = new TreeMap<>();
-            asked.forEach((node, answer) -> answer.join().ifPresent(space -> answers.put(node, space)));
-            return answers;
-        });
+        return new SpaceCheck(() -> look.get().ask(node -> NodeProbe.space(node, timeout)));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.doctor;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +22,7 @@ record TimeOfDayCheck(Supplier<Optional<NodeClocks>> measured) implements Check 
     static TimeOfDayCheck of(Supplier<ClusterView> look, Duration timeout) {
         return new TimeOfDayCheck(() -> {
             ClusterView view = look.get();
-            return view.members().stream()
-                    .filter(member -> member.status().isPresent())
-                    .max(Comparator.comparing(member -> member.status().equals(view.leader())))
-                    .map(member -> NodeProbe.clocks(member.address(), timeout).join());
+            return view.leaderOrFurthest().map(node -> NodeProbe.clocks(view.addressOf(node), timeout).join());
         });
     }
 

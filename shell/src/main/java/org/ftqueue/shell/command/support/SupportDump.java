@@ -16,7 +16,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfigFile;
-import org.ftqueue.shell.command.cluster.LogEnds;
 import org.ftqueue.shell.command.cluster.NodeTable;
 import org.ftqueue.shell.command.doctor.Doctor;
 import org.ftqueue.shell.command.doctor.LocalPorts;
@@ -85,7 +84,7 @@ record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labe
         parts.addAll(doctor());
         parts.add(new Part("nodes.json", () -> {
             ClusterView nodes = view.orElseThrow(SupportDump::noCluster);
-            return rendered(NodeTable.of(nodes, LogEnds.ask(nodes)), Format.JSON);
+            return rendered(NodeTable.ask(nodes), Format.JSON);
         }));
         parts.add(new Part("queues.json", () -> queues(view)));
         view.stream()

@@ -43,7 +43,7 @@ final class Sampler implements AutoCloseable {
                 .or(() -> choice.config().map(config -> config.name()));
         Look now = new Look(System.nanoTime(), name, view);
         boolean changed = before.isPresent() && counts(before.get(), now);
-        Optional<NodeAddress> teller = teller(view);
+        Optional<NodeAddress> teller = view.leaderOrFurthest().map(view::addressOf);
         if (teller.isPresent()) {
             changed |= listing.goOn(teller.get());
         }
@@ -92,15 +92,6 @@ final class Sampler implements AutoCloseable {
                 && later.isPresent()
                 && (earlier.get().queues() != later.get().queues()
                         || earlier.get().items() != later.get().items());
-    }
-
-    /** Who is asked for the queues: who leads, else who has applied most. */
-    private static Optional<NodeAddress> teller(ClusterView view) {
-        Optional<NodeStatus> best = view.leaderOrFurthest();
-        return view.members().stream()
-                .filter(member -> best.isPresent() && member.status().equals(best))
-                .map(ClusterView.Member::address)
-                .findFirst();
     }
 
     @Override

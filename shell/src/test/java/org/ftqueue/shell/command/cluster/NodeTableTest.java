@@ -51,7 +51,7 @@ class NodeTableTest {
                 new ClusterView.Member(Optional.of(id), Optional.of(endpoints), address, Optional.of(status)),
                 new ClusterView.Member(Optional.of(new NodeId("n2")), Optional.empty(), address, Optional.empty())));
         return Rendered.printed(
-                format, columns, NodeTable.of(view, new LogEnds(Map.of(id, new LogEnd(123_456_790, 1_233)))));
+                format, columns, NodeTable.of(view, Map.of("n1", new LogEnd(123_456_790, 1_233))));
     }
 
     private static List<String> titles(OptionalInt columns) {
