@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.cluster;
+package org.ftqueue.shell.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.cluster;
+package org.ftqueue.shell.health;
 
 import java.util.List;
 import java.util.Optional;
@@ -7,7 +7,7 @@ import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 
 /** Names the states in which a change of members keeps the running nodes from electing a leader, and the command that ends each. */
-final class StuckElection {
+public final class StuckElection {
     private StuckElection() {}
 
     /**
@@ -16,7 +16,7 @@ final class StuckElection {
      * @param changing whether the log of an answering node ends in a joint configuration
      * @param secured  whether the nodes use TLS
      */
-    static Optional<String> explain(ClusterView view, boolean changing, boolean secured) {
+    public static Optional<String> explain(ClusterView view, boolean changing, boolean secured) {
         if (view.leader().isPresent()) {
             return Optional.empty();
         }
