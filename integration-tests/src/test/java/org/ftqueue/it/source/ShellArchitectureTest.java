@@ -23,15 +23,16 @@ class ShellArchitectureTest {
 
     /** What all commands are made of. */
     private static final List<String> BASE =
-            List.of("environment", "render", "repl", "local", "interactive", "invocation");
+            List.of("environment", "health", "render", "repl", "local", "interactive", "invocation");
 
     /** Rows of the table: a package, and which others of the shell it may import. */
     private static final Map<String, List<String>> MAY_IMPORT = new TreeMap<>(Map.ofEntries(
             Map.entry("environment", List.of()),
+            Map.entry("health", List.of("environment")),
             Map.entry("render", List.of()),
             Map.entry("repl", List.of("environment", "render")),
             Map.entry("local", List.of("environment")),
-            Map.entry("interactive", List.of("environment", "render", "repl")),
+            Map.entry("interactive", List.of("environment", "health", "render", "repl")),
             Map.entry("load", List.of("environment")),
             Map.entry("invocation", List.of("environment", "render", "local", "load")),
             Map.entry("jobfile", List.of("environment", "render", "invocation")),
@@ -119,6 +120,33 @@ class ShellArchitectureTest {
                         .filter(call -> call.getName().matches("(add|remove)ShutdownHook"))
                         .map(call -> call.getOriginOwner().getSimpleName()))
                 .containsOnly("ShutdownHook");
+    }
+
+    /** A second reader of the limit or of the peers' silences would be a second rule for "cut off". */
+    @Test
+    void onlyNodeHealthDecidesThatAMemberIsCutOff() {
+        // Doctor passes the timeout on, ClusterView looks a silence up, and HealthChecks prints it.
+        assertThat(callersOf("ClusterView", "electionTimeout")).containsOnly("NodeHealth", "ClusterView", "Doctor");
+        assertThat(callersOf("Peer", "lastHeardMillis")).containsOnly("NodeHealth", "ClusterView", "HealthChecks");
+        // NodeTable prints the silence, and NodeRoles chooses a follower by it.
+        assertThat(callersOf("ClusterView", "lastHeardMillis")).containsOnly("NodeHealth", "NodeTable", "NodeRoles");
+    }
+
+    @Test
+    void everyInterfaceShowsTheFindingsOfOneFunction() {
+        assertThat(callersOf("Health", "of"))
+                .contains("StatusCommand", "ClusterHealth", "Doctor", "Overview", "ClusterSnapshot");
+        assertThat(callersOf("Health", "<init>")).containsOnly("Health");
+        assertThat(callersOf("NodeHealth", "<init>")).containsOnly("NodeHealth");
+    }
+
+    private static List<String> callersOf(String type, String member) {
+        return SHELL.stream()
+                .flatMap(caller -> caller.getAccessesFromSelf().stream())
+                .filter(access -> access.getTargetOwner().getSimpleName().equals(type)
+                        && access.getName().equals(member))
+                .map(access -> access.getOriginOwner().getSimpleName())
+                .toList();
     }
 
     @Test

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,6 +19,8 @@ import java.util.stream.Stream;
 import org.ftqueue.admin.ClusterProbe;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.config.ClusterConfig;
+import org.ftqueue.config.RaftConfig;
 import org.ftqueue.internal.cluster.Endpoints;
 import org.ftqueue.internal.cluster.NodeStatus;
 
@@ -27,10 +28,10 @@ import org.ftqueue.internal.cluster.NodeStatus;
  * The nodes of a cluster as they answered, one by one, at about one moment. Not a consistent cut.
  *
  * @param members every node that is known, in order of ids; those without an id last
- * @param silenceLimit how long the leader may not hear a member before that member is {@linkplain Unheard missing}
+ * @param electionTimeout the longest election timeout of the nodes
  * @param refusal why a node has refused this user or certificate; empty if any configured node has answered
  */
-public record ClusterView(List<Member> members, Duration silenceLimit, Optional<String> refusal) {
+public record ClusterView(List<Member> members, Duration electionTimeout, Optional<String> refusal) {
     /** @param status empty if the node did not answer in time */
     public record Member(
             Optional<NodeId> id, Optional<Endpoints> endpoints, NodeAddress address, Optional<NodeStatus> status) {
@@ -44,44 +45,24 @@ public record ClusterView(List<Member> members, Duration silenceLimit, Optional<
         }
     }
 
-    /** What the answers say of the cluster as a whole. */
-    public enum Availability {
-        /** A majority answers, and one of them leads. */
-        LED,
-        /** A majority answers, but none of them leads: an election, or nodes that cannot reach each other. */
-        NO_LEADER,
-        /** Nodes answer, but too few to decide anything. */
-        NO_QUORUM,
-        UNREACHABLE;
-
-        /** In two words at most. */
-        public String words() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        }
-    }
-
     public ClusterView {
         members = List.copyOf(members);
     }
 
     /** Creates the view of a cluster that refuses nobody. */
-    public ClusterView(List<Member> members, Duration silenceLimit) {
-        this(members, silenceLimit, Optional.empty());
+    public ClusterView(List<Member> members, Duration electionTimeout) {
+        this(members, electionTimeout, Optional.empty());
     }
 
     /** Creates the view of a cluster with the default election timeouts. */
     public ClusterView(List<Member> members) {
-        this(members, Unheard.silenceLimit(Optional.empty()));
+        this(members, electionTimeout(Optional.empty()));
     }
 
-    public Availability availability() {
-        if (answering().isEmpty()) {
-            return Availability.UNREACHABLE;
-        }
-        if (!majorityAnswers()) {
-            return Availability.NO_QUORUM;
-        }
-        return leader().isPresent() ? Availability.LED : Availability.NO_LEADER;
+    /** Returns the longest election timeout in the cluster's file; the default if only addresses are known. */
+    public static Duration electionTimeout(Optional<ClusterConfig> config) {
+        return Duration.ofMillis(
+                config.map(ClusterConfig::raft).orElse(RaftConfig.DEFAULT).electionTimeoutMaxMillis());
     }
 
     /** Asks all nodes at the same time; those that the choice does not name are learned from those that it does. */
@@ -123,7 +104,7 @@ public record ClusterView(List<Member> members, Duration silenceLimit, Optional<
         }
         return new ClusterView(
                 members(answers, known, probe),
-                Unheard.silenceLimit(choice.config()),
+                electionTimeout(choice.config()),
                 probe.refusal().map(Throwable::getMessage));
     }
 
@@ -190,7 +171,7 @@ public record ClusterView(List<Member> members, Duration silenceLimit, Optional<
                 members.stream()
                         .map(member -> new Member(member.id(), member.endpoints(), member.address(), Optional.empty()))
                         .toList(),
-                silenceLimit);
+                electionTimeout);
     }
 
     public List<NodeStatus> answering() {
@@ -214,7 +195,9 @@ public record ClusterView(List<Member> members, Duration silenceLimit, Optional<
     public <T> Map<String, T> ask(Function<NodeAddress, CompletableFuture<T>> question) {
         Map<String, CompletableFuture<Optional<T>>> asked = new LinkedHashMap<>();
         for (NodeStatus node : answering()) {
-            asked.put(node.id().value(), question.apply(addressOf(node)).handle((answer, failure) -> Optional.ofNullable(answer)));
+            asked.put(
+                    node.id().value(),
+                    question.apply(addressOf(node)).handle((answer, failure) -> Optional.ofNullable(answer)));
         }
         Map<String, T> answers = new LinkedHashMap<>();
         asked.forEach((node, future) -> future.join().ifPresent(answer -> answers.put(node, answer)));
@@ -258,6 +241,11 @@ public record ClusterView(List<Member> members, Duration silenceLimit, Optional<
     /** The node that has applied most. */
     public Optional<NodeStatus> furthest() {
         return answering().stream().max(Comparator.comparingLong(NodeStatus::appliedIndex));
+    }
+
+    /** Returns the highest index that an answering node knows to be committed; 0 if no node answers. */
+    public long committedIndex() {
+        return answering().stream().mapToLong(NodeStatus::committedIndex).max().orElse(0);
     }
 
     /** Who knows most about the queues: the leader if there is one, or else the node that has applied most. */

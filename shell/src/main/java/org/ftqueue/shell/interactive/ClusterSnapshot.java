@@ -9,9 +9,10 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.GroupView;
-import org.ftqueue.shell.environment.Unheard;
+import org.ftqueue.shell.health.Availability;
+import org.ftqueue.shell.health.Health;
+import org.ftqueue.shell.health.NodeHealth;
 
 /**
  * What the shell knows of its cluster between two commands; may be a second old.
@@ -39,7 +40,7 @@ public record ClusterSnapshot(
     /** @param words in the prompt */
     public record GroupState(String words, boolean running) {}
 
-    /** @param missesMember whether it has not heard some member for seconds */
+    /** @param missesMember whether a member is {@linkplain NodeHealth#isLost lost}; the prompt waits too briefly to count a missing answer */
     public record Leader(String id, long term, boolean missesMember) {
         /** Creates one that hears all members. */
         public Leader(String id, long term) {
@@ -75,13 +76,12 @@ public record ClusterSnapshot(
     }
 
     public static ClusterSnapshot of(ClusterChoice choice, ClusterView view, List<Queue> queues, List<String> users) {
+        Health health = Health.of(view);
+        boolean missesMember = health.nodes().stream().anyMatch(NodeHealth::isLost);
         return new ClusterSnapshot(
                 Optional.of(choice.title(view.name())),
-                view.leader()
-                        .filter(status -> view.availability() == Availability.LED)
-                        .map(status ->
-                                new Leader(status.id().value(), status.term(), Unheard.leaderMissesMember(view))),
-                view.availability(),
+                health.leader().map(status -> new Leader(status.id().value(), status.term(), missesMember)),
+                health.availability(),
                 view.members().stream()
                         .flatMap(member -> member.id().stream())
                         .map(NodeId::value)

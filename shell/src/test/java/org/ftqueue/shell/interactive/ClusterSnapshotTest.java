@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.environment.Groups;
 import org.ftqueue.shell.environment.Views;
+import org.ftqueue.shell.health.Availability;
 import org.junit.jupiter.api.Test;
 
 class ClusterSnapshotTest {

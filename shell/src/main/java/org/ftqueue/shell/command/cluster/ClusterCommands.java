@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.cluster;
 
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
@@ -48,8 +49,8 @@ public final class ClusterCommands extends CommandGroup {
             shell.raftCluster("'cluster status'");
             ClusterView view = shell.view();
             shell.print(NodeTable.ask(view));
-            CutOffNodes.remark(view, shell);
-            ReportedTransport.remark(view, shell);
+            StatusRemarks.cutOff(Health.of(view), shell.output());
+            StatusRemarks.transport(view, shell);
             return view.answering().isEmpty() ? ExitCode.UNAVAILABLE : ExitCode.APPLIED;
         }
     }

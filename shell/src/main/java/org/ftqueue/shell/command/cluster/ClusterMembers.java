@@ -9,6 +9,7 @@ import org.ftqueue.internal.cluster.Membership;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
@@ -72,7 +73,7 @@ final class ClusterMembers extends ReadingCommand {
                 rows,
                 Field.onlyData("index", membership.index()),
                 Field.onlyData("changing", membership.changing())));
-        CutOffNodes.remark(view, shell);
+        StatusRemarks.cutOff(Health.of(view), shell.output());
         if (membership.changing() && shell.output().forPeople()) {
             shell.output().remark("a membership change is in progress: both old and new members are listed");
         }

@@ -9,6 +9,7 @@ import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.command.doctor.LocalPorts;
 import org.ftqueue.shell.environment.ClusterChoice;
@@ -17,6 +18,8 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.environment.NodeName;
+import org.ftqueue.shell.health.Availability;
+import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
@@ -57,8 +60,8 @@ public final class NoQuorum {
 
     /** Of a node that was asked alone, if it is cut off from the leader that the others have. */
     private static Optional<Failure> explained(Failure failure, NodeId node, ClusterView view) {
-        boolean knowsNone = view.answering().stream()
-                .anyMatch(status -> status.id().equals(node) && status.leader().isEmpty());
+        boolean knowsNone = Health.of(view).cutOff().contains(node.value())
+                && view.status(node).flatMap(NodeStatus::leader).isEmpty();
         return view.leader()
                 .filter(leader -> knowsNone)
                 .map(leader -> failure.because(certainty(failure) + node + " knows no leader: it does not hear "
@@ -97,10 +100,11 @@ public final class NoQuorum {
 
     static Failure explained(Failure failure, ClusterView view) {
         boolean unnamed = failure.getCause() instanceof OutcomeUnknownException;
-        if (view.availability() == ClusterView.Availability.UNREACHABLE && unnamed) {
+        Availability availability = Health.of(view).availability();
+        if (availability == Availability.UNREACHABLE && unnamed) {
             return failure.because(certainty(failure) + "no node answers: " + String.join(", ", view.notAnswering()));
         }
-        if (view.availability() != ClusterView.Availability.NO_QUORUM) {
+        if (availability != Availability.NO_QUORUM) {
             return failure;
         }
         int needed = view.members().size() / 2 + 1;

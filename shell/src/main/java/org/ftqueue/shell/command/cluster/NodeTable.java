@@ -14,7 +14,7 @@ import org.ftqueue.internal.env.LinkFault;
 import org.ftqueue.internal.text.Durations;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ClusterView.Member;
-import org.ftqueue.shell.environment.Unheard;
+import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalLinks;
@@ -43,10 +43,12 @@ public final class NodeTable {
                                 Column.notPlain("lastIndex")
                                         .titled("last index")
                                         .rank(5),
-                                member -> Optional.ofNullable(logs.get(member.name())).map(LogEnd::index))
+                                member -> Optional.ofNullable(logs.get(member.name()))
+                                        .map(LogEnd::index))
                         .column(
                                 Column.notPlain("lastTerm").titled("last term").rank(5),
-                                member -> Optional.ofNullable(logs.get(member.name())).map(LogEnd::term)),
+                                member -> Optional.ofNullable(logs.get(member.name()))
+                                        .map(LogEnd::term)),
                 view);
     }
 
@@ -157,6 +159,6 @@ public final class NodeTable {
                 Field.onlyData("majorityAnswers", view.majorityAnswers()),
                 Field.onlyData(
                         "level", leader.map(status -> status.levels().cluster().number())),
-                Field.onlyData("unheard", new Cell.Names(Unheard.of(view).names())));
+                Field.onlyData("unheard", new Cell.Names(Health.of(view).cutOff())));
     }
 }

@@ -15,6 +15,8 @@ import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.ParallelWithTimeout;
 import org.ftqueue.shell.environment.ParallelWithTimeout.Ended;
+import org.ftqueue.shell.health.Availability;
+import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.Invocation;
 
 /**
@@ -60,11 +62,9 @@ record SeenCluster(Known known, Optional<ClusterChoice> choice, String state, bo
                     GroupView.of(choice, Invocation.NODE_PATIENCE).availability();
             return as(group.words(), group != GroupView.Availability.UNREACHABLE);
         }
-        ClusterView.Availability cluster =
-                ClusterView.of(choice, Invocation.NODE_PATIENCE).availability();
-        return as(
-                cluster == ClusterView.Availability.LED ? "running" : cluster.words(),
-                cluster != ClusterView.Availability.UNREACHABLE);
+        Availability cluster =
+                Health.of(ClusterView.of(choice, Invocation.NODE_PATIENCE)).availability();
+        return as(cluster == Availability.LED ? "running" : cluster.words(), cluster != Availability.UNREACHABLE);
     }
 
     private SeenCluster as(String newState, boolean newAnswers) {

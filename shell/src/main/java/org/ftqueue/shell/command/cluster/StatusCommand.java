@@ -1,13 +1,13 @@
 package org.ftqueue.shell.command.cluster;
 
-import java.util.List;
 import java.util.Optional;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.GroupView;
-import org.ftqueue.shell.environment.Unheard;
+import org.ftqueue.shell.health.Health;
+import org.ftqueue.shell.health.Problem;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
@@ -39,28 +39,29 @@ public final class StatusCommand extends ReadingCommand {
             return group.availability() == GroupView.Availability.RUNNING ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
         }
         ClusterView view = shell.view();
+        Health health = Health.of(view);
+        Optional<String> transport =
+                shell.output().format().isData() ? StatusRemarks.askTransport(view, shell) : Optional.empty();
+        shell.print(result(health, view.name().or(() -> cluster.config().map(config -> config.name())), transport));
+        StatusRemarks.cutOff(health, shell.output());
+        StatusRemarks.transport(view, shell);
+        StuckQueueCount.remark(view, shell);
+        return view.leader().isPresent() ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
+    }
+
+    static Result result(Health health, Optional<String> cluster, Optional<String> transport) {
+        ClusterView view = health.view();
         Optional<NodeStatus> best = view.leaderOrFurthest();
-        List<String> silent = view.members().stream()
-                .filter(member -> member.status().isEmpty())
-                .map(ClusterView.Member::name)
-                .toList();
-        shell.print(Result.one(
-                Field.everywhere(
-                        "cluster", view.name().or(() -> cluster.config().map(config -> config.name()))),
+        return Result.one(
+                Field.everywhere("cluster", cluster),
                 Field.everywhere("leader", view.leader().map(NodeStatus::id)),
                 Field.everywhere("term", best.map(NodeStatus::term)),
                 Field.everywhere("answering", view.answering().size()),
                 Field.everywhere("nodes", view.members().size()),
                 Field.everywhere("queues", best.map(NodeStatus::queues)),
                 Field.everywhere("items", best.map(NodeStatus::items)),
-                Field.notPlain("silent", new Cell.Names(silent)),
-                Field.onlyData(
-                        "transport",
-                        shell.output().format().isData() ? ReportedTransport.of(view, shell) : Optional.empty()),
-                Field.onlyData("unheard", new Cell.Names(Unheard.of(view).names()))));
-        CutOffNodes.remark(view, shell);
-        ReportedTransport.remark(view, shell);
-        StuckQueueCount.remark(view, shell);
-        return view.leader().isPresent() ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
+                Field.notPlain("silent", new Cell.Names(health.names(Problem.SILENT))),
+                Field.onlyData("transport", transport),
+                Field.onlyData("unheard", new Cell.Names(health.cutOff())));
     }
 }

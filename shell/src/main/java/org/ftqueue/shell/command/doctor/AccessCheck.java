@@ -13,11 +13,6 @@ record AccessCheck(Supplier<ClusterView> look, Supplier<Exposure> exposure) impl
     }
 
     @Override
-    public String subject() {
-        return "the cluster";
-    }
-
-    @Override
     public List<Finding> examine() {
         return look.get().leader().stream()
                 .map(leader -> judge(exposure.get(), leader.levels().cluster()))

@@ -31,11 +31,6 @@ record BackupCheck(
     }
 
     @Override
-    public String subject() {
-        return "the cluster";
-    }
-
-    @Override
     public List<Finding> examine() {
         ClusterView view = look.get();
         if (view.answering().isEmpty() || !exposure.get().beyondLoopback()) {

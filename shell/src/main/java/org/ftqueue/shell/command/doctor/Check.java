@@ -1,6 +1,7 @@
 package org.ftqueue.shell.command.doctor;
 
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * One thing that can be wrong. Checks run at the same time, each on a thread of its own, so that one that hangs holds
@@ -11,10 +12,23 @@ interface Check {
     String name();
 
     /** What is looked at, for the row that says the check did not come to an end. */
-    String subject();
+    default String subject() {
+        return "the cluster";
+    }
 
     /** Looks. An exception becomes a row that says so. */
     List<Finding> examine() throws Exception;
+
+    /** Returns a check that gets its rows from a function. The function gets the check, which creates the rows. */
+    static Check of(String name, String subject, Function<Check, List<Finding>> rows) {
+        record Of(String name, String subject, Function<Check, List<Finding>> rows) implements Check {
+            @Override
+            public List<Finding> examine() {
+                return rows.apply(this);
+            }
+        }
+        return new Of(name, subject, rows);
+    }
 
     /** All is well. */
     default Finding ok(String finding) {

@@ -28,7 +28,7 @@ import org.ftqueue.node.FtqNode;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.GroupView;
-import org.ftqueue.shell.environment.Unheard;
+import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.tls.TlsFiles;
 
@@ -132,6 +132,7 @@ public final class Doctor {
     private List<Check> ofCluster(ClusterChoice cluster, CompletableFuture<ClusterView> view) {
         DaemonThreads.start("check-look", () -> look(cluster, view));
         Supplier<ClusterView> look = view::join;
+        Supplier<Health> health = view.thenApply(Health::of)::join;
         Supplier<ClusterView> later = () -> {
             pause();
             return ClusterView.of(cluster, patience());
@@ -142,10 +143,10 @@ public final class Doctor {
         List<String> allowed =
                 subject.config().map(config -> config.users().names()).orElse(List.of());
         return List.of(
-                new ReachabilityCheck(subject.node(), look),
-                new OneClusterCheck(look),
-                new VersionsCheck(FtqNode.version(), look),
-                new LevelCheck(look),
+                HealthChecks.nodes(health, subject.node()),
+                AgreementChecks.cluster(look),
+                AgreementChecks.version(look, FtqNode.version()),
+                AgreementChecks.level(look),
                 new AccessCheck(look, exposure::join),
                 new BackupCheck(look, exposure::join, node -> NodeProbe.backups(node, patience())),
                 new LockOutCheck(look, exposure::join, allowed, SocketTable::rows),
@@ -154,14 +155,17 @@ public final class Doctor {
                 TimeOfDayCheck.of(look, patience()),
                 SqsCheck.of(cluster, look, patience()),
                 JobsCheck.of(cluster, look, deadline.dividedBy(2)),
-                new LeaderCheck(look, later),
-                new PairsCheck(Unheard.silenceLimit(subject.config()).toMillis(), look),
-                new LagCheck(look));
+                HealthChecks.leader(health, later),
+                HealthChecks.connections(health),
+                HealthChecks.lag(health));
     }
 
     private void look(ClusterChoice cluster, CompletableFuture<ClusterView> view) {
         try {
-            view.complete(ClusterView.of(cluster, patience()));
+            ClusterView seen = ClusterView.of(cluster, patience());
+            // With --config and --connect, only the subject has the file.
+            view.complete(new ClusterView(
+                    seen.members(), ClusterView.electionTimeout(subject.config().or(cluster::config)), seen.refusal()));
         } catch (RuntimeException e) {
             view.completeExceptionally(e);
         }

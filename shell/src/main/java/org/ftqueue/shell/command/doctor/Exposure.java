@@ -29,12 +29,14 @@ record Exposure(boolean beyondLoopback, boolean tls, Optional<Boolean> accessCon
                 file.stream().flatMap(config -> config.nodes().stream()).map(NodeConfig::bind);
         // A node with a loopback host and the bind 0.0.0.0, as in a container, is known only by the address at which it
         // answers.
-        Stream<String> reached = view.answering().stream().map(node -> view.addressOf(node).host());
+        Stream<String> reached =
+                view.answering().stream().map(node -> view.addressOf(node).host());
         boolean tls = cluster.nodes().get(0).tls().isPresent();
         return new Exposure(
                 !Stream.of(reported, bound, reached).flatMap(hosts -> hosts).allMatch(Loopback::is),
                 tls,
-                view.leader().flatMap(leader -> tls ? accessControl(view.addressOf(leader), timeout) : Optional.of(false)));
+                view.leader()
+                        .flatMap(leader -> tls ? accessControl(view.addressOf(leader), timeout) : Optional.of(false)));
     }
 
     private static Optional<Boolean> accessControl(NodeAddress leader, Duration timeout) {

@@ -1,10 +1,9 @@
 package org.ftqueue.shell.command.doctor;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.ftqueue.shell.environment.GroupView;
-import org.ftqueue.shell.environment.Unheard;
+import org.ftqueue.shell.health.NodeHealth;
 
 /**
  * Checks that the current sequencer group can order requests, which needs every member. A group of which no member
@@ -46,7 +45,7 @@ record GroupCheck(Supplier<GroupView> look) implements Check {
     }
 
     private static boolean hearEachOther(GroupView view) {
-        long limitMillis = Unheard.silenceLimit(Optional.empty()).toMillis();
+        long limitMillis = NodeHealth.SHORTEST_SILENCE_LIMIT.toMillis();
         return view.answering().stream()
                 .flatMap(report -> report.silent().stream())
                 .allMatch(silent -> silent.millis() <= limitMillis);

@@ -54,7 +54,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
     /** Returns the check for a cluster. It finds nothing without a leader or below the newest level, which other checks report. */
     static JobsCheck of(ClusterChoice cluster, Supplier<ClusterView> look, Duration timeout) {
         return new JobsCheck(() -> {
-            if (!LevelCheck.isNewest(look.get())) {
+            if (!AgreementChecks.hasNewestLevel(look.get())) {
                 return new Jobs(List.of(), List.of(), List.of(), List.of());
             }
             try (FtqClient client =
@@ -116,11 +116,6 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
     @Override
     public String name() {
         return "jobs";
-    }
-
-    @Override
-    public String subject() {
-        return "the cluster";
     }
 
     @Override

@@ -42,11 +42,6 @@ record LockOutCheck(Supplier<ClusterView> look, Supplier<Exposure> exposure, Lis
     }
 
     @Override
-    public String subject() {
-        return "the cluster";
-    }
-
-    @Override
     public List<Finding> examine() throws IOException {
         ClusterView view = look.get();
         List<Finding> findings = new ArrayList<>();

@@ -15,11 +15,6 @@ record SessionsCheck(Supplier<ClusterView> look) implements Check {
     }
 
     @Override
-    public String subject() {
-        return "the cluster";
-    }
-
-    @Override
     public List<Finding> examine() {
         return look.get().leader().map(leader -> List.of(finding(leader))).orElse(List.of());
     }

@@ -36,11 +36,6 @@ record SpaceCheck(Supplier<Map<String, NodeSpace>> nodes) implements Check {
     }
 
     @Override
-    public String subject() {
-        return "the cluster";
-    }
-
-    @Override
     public List<Finding> examine() {
         Map<String, NodeSpace> answers = nodes.get();
         return answers.isEmpty()

@@ -43,11 +43,6 @@ record SqsCheck(Supplier<List<Label>> queues) implements Check {
     }
 
     @Override
-    public String subject() {
-        return "the cluster";
-    }
-
-    @Override
     public List<Finding> examine() {
         return queues.get().stream()
                 .map(queue -> warning(

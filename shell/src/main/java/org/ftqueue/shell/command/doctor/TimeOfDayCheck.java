@@ -22,18 +22,14 @@ record TimeOfDayCheck(Supplier<Optional<NodeClocks>> measured) implements Check 
     static TimeOfDayCheck of(Supplier<ClusterView> look, Duration timeout) {
         return new TimeOfDayCheck(() -> {
             ClusterView view = look.get();
-            return view.leaderOrFurthest().map(node -> NodeProbe.clocks(view.addressOf(node), timeout).join());
+            return view.leaderOrFurthest()
+                    .map(node -> NodeProbe.clocks(view.addressOf(node), timeout).join());
         });
     }
 
     @Override
     public String name() {
         return "time";
-    }
-
-    @Override
-    public String subject() {
-        return "the cluster";
     }
 
     @Override

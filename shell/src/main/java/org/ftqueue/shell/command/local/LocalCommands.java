@@ -8,12 +8,12 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.internal.env.LinkFault;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
-import org.ftqueue.shell.command.cluster.CutOffNodes;
 import org.ftqueue.shell.command.cluster.NodeTable;
-import org.ftqueue.shell.command.cluster.ReportedTransport;
+import org.ftqueue.shell.command.cluster.StatusRemarks;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
@@ -67,8 +67,8 @@ public final class LocalCommands extends CommandGroup {
             LocalCluster cluster = shell.localCluster();
             ClusterView view = cluster.view();
             shell.print(NodeTable.of(cluster, view));
-            ReportedTransport.remark(view, shell);
-            CutOffNodes.remark(view, shell);
+            StatusRemarks.transport(view, shell);
+            StatusRemarks.cutOff(Health.of(view), shell.output());
             StandingFaults.remark(cluster, shell);
             return ExitCode.APPLIED;
         }

@@ -22,7 +22,7 @@ import org.ftqueue.shell.command.backup.RestoreNotes;
 import org.ftqueue.shell.command.cert.LocalCertificates;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
 import org.ftqueue.shell.command.cluster.NodeTable;
-import org.ftqueue.shell.command.cluster.ReportedTransport;
+import org.ftqueue.shell.command.cluster.StatusRemarks;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
@@ -122,7 +122,7 @@ final class LocalStart extends ShellCommand {
                 .filter(LocalCluster::isStarting)
                 .forEach(node -> shell.output()
                         .remark(node.id() + " is still catching up, so its counts of queues and items are incomplete"));
-        ReportedTransport.remark(view, shell);
+        StatusRemarks.transport(view, shell);
         StandingFaults.remark(cluster, shell);
         if (!cluster.hasTls() && !LocalUsers.canCheck()) {
             shell.output().remark("ftq: " + LocalUsers.UNCHECKED);

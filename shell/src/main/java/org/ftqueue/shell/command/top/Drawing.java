@@ -11,9 +11,9 @@ import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.Lines.Title;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
-import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.FullScreen.Emphasis;
 import org.ftqueue.shell.environment.FullScreen.Line;
+import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.DisplayWidth;
 
@@ -161,18 +161,13 @@ final class Drawing {
     }
 
     private List<Line> header() {
-        boolean led = overview.availability() == Availability.LED;
-        String answering = overview.answering() + " of " + overview.nodes().size() + " nodes answer";
-        List<String> unheard = overview.nodes().stream()
-                .filter(NodeRow::unheard)
-                .map(NodeRow::name)
-                .toList();
-        if (!unheard.isEmpty()) {
-            answering += ", cut off: " + String.join(" ", unheard);
-        }
-        String availability = led
-                ? overview.leader().orElse("?") + " leads, term " + Figures.whole(overview.term())
-                : overview.availability().words().toUpperCase(Locale.ROOT);
+        Health health = overview.health();
+        List<String> cutOff = health.cutOff();
+        String answering =
+                health.view().countOfAnswering() + (cutOff.isEmpty() ? "" : ", cut off: " + String.join(" ", cutOff));
+        String availability = health.leader()
+                .map(leader -> leader.id() + " leads, term " + Figures.whole(overview.term()))
+                .orElse(health.availability().words().toUpperCase(Locale.ROOT));
         String first = Lines.joined(
                 List.of(overview.cluster().orElse("?") + ": " + availability, answering, change()), columns);
         List<String> totals = new ArrayList<>(List.of(
@@ -187,7 +182,7 @@ final class Drawing {
         }
         round(totals);
         return List.of(
-                new Line(first, led && unheard.isEmpty() ? Emphasis.NONE : Emphasis.WARNING),
+                new Line(first, health.leader().isPresent() && cutOff.isEmpty() ? Emphasis.NONE : Emphasis.WARNING),
                 Line.of(Lines.joined(totals, columns)));
     }
 
@@ -220,7 +215,7 @@ final class Drawing {
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(texts.get(0), Emphasis.TITLE));
         for (int i = 0; i < shown.size(); i++) {
-            boolean well = shown.get(i).answers() && !shown.get(i).unheard();
+            boolean well = !shown.get(i).health().isMissing();
             lines.add(new Line(texts.get(i + 1), well ? Emphasis.NONE : Emphasis.WARNING));
         }
         if (cut) {
@@ -239,7 +234,7 @@ final class Drawing {
                 Figures.whole(node.lag()),
                 Figures.rate(node.appliedPerSecond()),
                 Figures.whole(node.pending()),
-                Figures.time(node.lastHeardMillis()));
+                Figures.time(node.health().lastHeardMillis()));
     }
 
     private List<Line> queues() {

@@ -1,12 +1,11 @@
 package org.ftqueue.shell.command.top;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.ftqueue.internal.cluster.NodeStatus;
-import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.Unheard;
+import org.ftqueue.shell.health.NodeHealth;
+import org.ftqueue.shell.health.Problem;
 
 /**
  * One node. Numbers are empty where it does not answer.
@@ -14,8 +13,6 @@ import org.ftqueue.shell.environment.Unheard;
  * @param name            its id, or its address while nobody knows the id
  * @param lag             entries that another node has applied and this one has not; what is committed would count
  *                        entries that Raft writes for itself, which no node ever applies
- * @param lastHeardMillis since the leader heard it
- * @param unheard         whether it answers, but is cut off from the leader
  */
 record NodeRow(
         String name,
@@ -26,31 +23,18 @@ record NodeRow(
         OptionalLong lag,
         OptionalDouble appliedPerSecond,
         OptionalLong pending,
-        OptionalLong lastHeardMillis,
-        boolean unheard) {
+        NodeHealth health) {
 
-    static final String UNREACHABLE = "unreachable";
     private static final double NANOS_PER_SECOND = 1e9;
 
-    boolean answers() {
-        return !state.equals(UNREACHABLE);
-    }
-
-    static List<NodeRow> of(Optional<Look> before, Look now) {
-        long furthest = now.view().furthest().map(NodeStatus::appliedIndex).orElse(0L);
-        return now.view().members().stream()
-                .map(member -> of(member, furthest, before, now))
-                .toList();
-    }
-
-    private static NodeRow of(ClusterView.Member member, long furthest, Optional<Look> before, Look now) {
-        String name = member.name();
-        OptionalLong heard = member.id().map(now.view()::lastHeardMillis).orElse(OptionalLong.empty());
-        if (member.status().isEmpty()) {
+    static NodeRow of(NodeHealth health, Optional<Look> before, Look now) {
+        String name = health.member().name();
+        if (health.has(Problem.SILENT)) {
             OptionalLong none = OptionalLong.empty();
-            return new NodeRow(name, "none", UNREACHABLE, none, none, none, OptionalDouble.empty(), none, heard, false);
+            return new NodeRow(name, "none", "unreachable", none, none, none, OptionalDouble.empty(), none, health);
         }
-        NodeStatus status = member.status().get();
+        NodeStatus status = health.member().status().orElseThrow();
+        long furthest = now.view().furthest().orElseThrow().appliedIndex();
         return new NodeRow(
                 name,
                 status.role(),
@@ -60,8 +44,7 @@ record NodeRow(
                 OptionalLong.of(furthest - status.appliedIndex()),
                 before.map(earlier -> appliedPerSecond(earlier, now, status)).orElse(OptionalDouble.empty()),
                 OptionalLong.of(status.pending()),
-                heard,
-                Unheard.of(now.view()).names().contains(name));
+                health);
     }
 
     /** Empty if the node has been started since: what it replays is not what clients do. */

@@ -6,7 +6,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.ftqueue.internal.cluster.NodeStatus;
-import org.ftqueue.shell.environment.ClusterView.Availability;
+import org.ftqueue.shell.health.Health;
 
 /**
  * One sample: what is true of a cluster now, and what happened since the look before.
@@ -18,10 +18,8 @@ import org.ftqueue.shell.environment.ClusterView.Availability;
  */
 record Overview(
         Optional<String> cluster,
-        Availability availability,
-        Optional<String> leader,
+        Health health,
         OptionalLong term,
-        int answering,
         OptionalLong sinceChangeMillis,
         OptionalLong queues,
         OptionalLong items,
@@ -42,14 +40,11 @@ record Overview(
     static Overview of(
             Optional<Look> before, Look now, OptionalLong sinceChangeMillis, List<QueueRow> rows, OptionalLong round) {
         Optional<NodeStatus> best = now.view().leaderOrFurthest();
-        Optional<NodeStatus> leader =
-                now.view().availability() == Availability.LED ? now.view().leader() : Optional.empty();
+        Health health = Health.of(now.view());
         return new Overview(
                 now.name(),
-                now.view().availability(),
-                leader.map(status -> status.id().value()),
+                health,
                 best.map(status -> OptionalLong.of(status.term())).orElse(OptionalLong.empty()),
-                now.view().answering().size(),
                 sinceChangeMillis,
                 best.map(status -> OptionalLong.of(status.queues())).orElse(OptionalLong.empty()),
                 best.map(status -> OptionalLong.of(status.items())).orElse(OptionalLong.empty()),
@@ -58,7 +53,9 @@ record Overview(
                 sum(rows, QueueRow::pushesPerSecond),
                 sum(rows, QueueRow::popsPerSecond),
                 round,
-                NodeRow.of(before, now),
+                health.nodes().stream()
+                        .map(node -> NodeRow.of(node, before, now))
+                        .toList(),
                 rows);
     }
 

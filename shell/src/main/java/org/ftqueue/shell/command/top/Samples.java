@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueOutcomes;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
+import org.ftqueue.shell.health.Problem;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -23,9 +25,9 @@ final class Samples {
             .column(Column.onlyData("lag"), NodeRow::lag)
             .column(Column.onlyData("appliedPerSecond"), node -> Cell.rate(node.appliedPerSecond()))
             .column(Column.onlyData("pending"), NodeRow::pending)
-            .column(Column.onlyData("lastHeardMillis"), NodeRow::lastHeardMillis)
-            .column(Column.onlyData("reachable"), NodeRow::answers)
-            .column(Column.onlyData("unheard"), NodeRow::unheard);
+            .column(Column.onlyData("lastHeardMillis"), node -> node.health().lastHeardMillis())
+            .column(Column.onlyData("reachable"), node -> !node.health().has(Problem.SILENT))
+            .column(Column.onlyData("unheard"), node -> node.health().isCutOff());
 
     private static final Table<QueueRow> QUEUES = new Table<QueueRow>()
             .column(Column.onlyData("id"), QueueRow::id)
@@ -62,10 +64,11 @@ final class Samples {
         return Result.one(
                 Field.everywhere("time", time.truncatedTo(ChronoUnit.MILLIS)),
                 Field.everywhere("cluster", overview.cluster()),
-                Field.everywhere("standing", overview.availability().words()),
-                Field.everywhere("leader", overview.leader()),
+                Field.everywhere("standing", overview.health().availability().words()),
+                Field.everywhere("leader", overview.health().leader().map(NodeStatus::id)),
                 Field.everywhere("term", overview.term()),
-                Field.everywhere("answering", overview.answering()),
+                Field.everywhere(
+                        "answering", overview.health().view().answering().size()),
                 Field.everywhere("members", overview.nodes().size()),
                 Field.everywhere("queueCount", overview.queues()),
                 Field.everywhere("items", overview.items()),

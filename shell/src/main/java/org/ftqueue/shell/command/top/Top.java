@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.FullScreen;
+import org.ftqueue.shell.health.Availability;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Output;
 
@@ -60,7 +61,7 @@ final class Top {
                 last = sampler.sample();
                 print(last, output, i == 0);
             }
-            return last.answering() > 0;
+            return last.health().availability() != Availability.UNREACHABLE;
         }
     }
 

@@ -50,8 +50,7 @@ class NodeTableTest {
         ClusterView view = new ClusterView(List.of(
                 new ClusterView.Member(Optional.of(id), Optional.of(endpoints), address, Optional.of(status)),
                 new ClusterView.Member(Optional.of(new NodeId("n2")), Optional.empty(), address, Optional.empty())));
-        return Rendered.printed(
-                format, columns, NodeTable.of(view, Map.of("n1", new LogEnd(123_456_790, 1_233))));
+        return Rendered.printed(format, columns, NodeTable.of(view, Map.of("n1", new LogEnd(123_456_790, 1_233))));
     }
 
     private static List<String> titles(OptionalInt columns) {

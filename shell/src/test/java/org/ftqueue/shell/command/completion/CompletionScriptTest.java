@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.TestEnvironment;
+import org.ftqueue.shell.health.Availability;
 import org.ftqueue.shell.interactive.ClusterSnapshot;
 import org.ftqueue.shell.interactive.ShellCompletions;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ class CompletionScriptTest {
     private static final ClusterSnapshot GLANCE = new ClusterSnapshot(
             Optional.of("demo"),
             Optional.empty(),
-            ClusterView.Availability.UNREACHABLE,
+            Availability.UNREACHABLE,
             List.of("n1", "n2", "n3"),
             List.of(),
             List.of(

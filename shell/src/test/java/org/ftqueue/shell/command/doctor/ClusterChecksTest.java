@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.internal.cluster.NodeLevels;
@@ -21,6 +22,7 @@ import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Groups;
 import org.ftqueue.shell.environment.Views;
 import org.ftqueue.shell.environment.Views.Node;
+import org.ftqueue.shell.health.Health;
 import org.junit.jupiter.api.Test;
 
 /** What each check says of a cluster that answers in a certain way. */
@@ -30,12 +32,12 @@ class ClusterChecksTest {
     @Test
     void aHealthyClusterHasNoFindingThatIsNotOk() {
         List<Check> checks = List.of(
-                new ReachabilityCheck(Optional.empty(), Views::healthy),
-                new OneClusterCheck(Views::healthy),
-                new VersionsCheck("0.1.0", Views::healthy),
-                new LeaderCheck(Views::healthy, Views::healthy),
-                new PairsCheck(1_000, Views::healthy),
-                new LagCheck(Views::healthy));
+                HealthChecks.nodes(judged(healthy()), Optional.empty()),
+                AgreementChecks.cluster(Views::healthy),
+                AgreementChecks.version(Views::healthy, "0.1.0"),
+                HealthChecks.leader(judged(healthy()), Views::healthy),
+                HealthChecks.connections(judged(healthy())),
+                HealthChecks.lag(judged(healthy())));
         assertThat(checks).allSatisfy(check -> {
             assertThat(check.examine()).isNotEmpty();
             assertThat(verdicts(check.examine())).containsOnly(OK);
@@ -54,7 +56,7 @@ class ClusterChecksTest {
     @Test
     void aLowerLevelIsSaidToHoldWorkersBack() {
         ClusterView view = Views.of(member(Node.of(1).leads().levels(new NodeLevels(Level.SECOND, Level.THIRD))));
-        assertThat(only(new LevelCheck(() -> view)).finding())
+        assertThat(only(AgreementChecks.level(() -> view)).finding())
                 .isEqualTo(
                         "at level 2, and every node supports 3; workers of this version wait, and jobs are not checked");
     }
@@ -74,8 +76,8 @@ class ClusterChecksTest {
         ClusterView view = Views.of(dead(1), dead(2), dead(3));
         assertThat(verdicts(doors(Optional.of(id(1)), view))).containsOnly(WARNING);
         assertThat(verdicts(doors(Optional.empty(), view))).containsOnly(FAILED);
-        assertThat(new OneClusterCheck(() -> view).examine()).isEmpty();
-        assertThat(new LeaderCheck(() -> view, () -> view).examine()).isEmpty();
+        assertThat(rows(AgreementChecks.cluster(() -> view))).isEmpty();
+        assertThat(rows(HealthChecks.leader(judged(view), () -> view))).isEmpty();
     }
 
     @Test
@@ -108,40 +110,41 @@ class ClusterChecksTest {
     void nodesOfAnotherClusterAreNamed() {
         ClusterView two =
                 Views.of(member(Node.of(1).leads()), member(Node.of(2).clusterId(Optional.of(new UUID(9, 9)))));
-        Finding finding = only(new OneClusterCheck(() -> two));
+        Finding finding = only(AgreementChecks.cluster(() -> two));
         assertThat(finding.verdict()).isEqualTo(FAILED);
         assertThat(finding.finding()).contains("-000000000002: n1", "-000000000009: n2");
         ClusterView young =
                 Views.of(member(Node.of(1).leads()), member(Node.of(2).clusterId(Optional.empty())));
-        assertThat(only(new OneClusterCheck(() -> young)).verdict()).isEqualTo(WARNING);
+        assertThat(only(AgreementChecks.cluster(() -> young)).verdict()).isEqualTo(WARNING);
     }
 
     @Test
     void anotherVersionIsNamed() {
         ClusterView mixed =
                 Views.of(member(Node.of(1).leads()), member(Node.of(2).version("0.0.9")));
-        Finding finding = only(new VersionsCheck("0.1.0", () -> mixed));
+        Finding finding = only(AgreementChecks.version(() -> mixed, "0.1.0"));
         assertThat(finding.verdict()).isEqualTo(WARNING);
         assertThat(finding.finding()).isEqualTo("0.0.9: n2; 0.1.0: n1, this ftq");
-        assertThat(only(new VersionsCheck("0.2.0", Views::healthy)).verdict()).isEqualTo(WARNING);
+        assertThat(only(AgreementChecks.version(Views::healthy, "0.2.0")).verdict())
+                .isEqualTo(WARNING);
     }
 
     @Test
     void noLeaderTellsHowManyNodesAreMissing() {
         ClusterView one = Views.of(member(Node.of(1).candidate()), dead(2), dead(3));
-        Finding finding = only(new LeaderCheck(() -> one, () -> one));
+        Finding finding = only(HealthChecks.leader(judged(one), () -> one));
         assertThat(finding.verdict()).isEqualTo(FAILED);
         assertThat(finding.remedy()).startsWith("start 1 more");
         ClusterView two =
                 Views.of(member(Node.of(1).candidate()), member(Node.of(2).candidate()), dead(3));
-        assertThat(only(new LeaderCheck(() -> two, () -> two)).remedy()).startsWith("wait");
+        assertThat(only(HealthChecks.leader(judged(two), () -> two)).remedy()).startsWith("wait");
     }
 
     @Test
     void aTermThatGrowsIsWarnedOf() {
         ClusterView later =
                 Views.of(member(Node.of(1).leads().inTerm(9)), member(Node.of(2).inTerm(9)));
-        Finding finding = only(new LeaderCheck(Views::healthy, () -> later));
+        Finding finding = only(HealthChecks.leader(judged(healthy()), () -> later));
         assertThat(finding.verdict()).isEqualTo(WARNING);
         assertThat(finding.finding()).contains("term 7", "the term was 9");
     }
@@ -150,7 +153,8 @@ class ClusterChecksTest {
     void twoLeadersAreWarnedOf() {
         ClusterView view =
                 Views.of(member(Node.of(1).leads()), member(Node.of(2).leads().inTerm(8)), member(Node.of(3)));
-        assertThat(only(new LeaderCheck(() -> view, () -> view)).finding()).contains("n1, n2", "term is 8");
+        assertThat(only(HealthChecks.leader(judged(view), () -> view)).finding())
+                .contains("n1, n2", "term is 8");
     }
 
     @Test
@@ -159,10 +163,9 @@ class ClusterChecksTest {
                 member(Node.of(1).leads().hears(0, 12, 4_000)),
                 member(Node.of(2).hears(5, 0, -1)),
                 member(Node.of(3).hears(6, -1, 0)));
-        List<Finding> failed = new PairsCheck(1_000, () -> view)
-                .examine().stream()
-                        .filter(finding -> finding.verdict() == FAILED)
-                        .toList();
+        List<Finding> failed = rows(HealthChecks.connections(judged(view))).stream()
+                .filter(finding -> finding.verdict() == FAILED)
+                .toList();
         assertThat(failed).hasSize(1);
         assertThat(failed.get(0).subject()).isEqualTo("n3 -> n1");
         assertThat(failed.get(0).finding()).isEqualTo("n1 has not heard n3 for 4000 ms, although n3 answers here");
@@ -171,7 +174,7 @@ class ClusterChecksTest {
 
     @Test
     void aPairOfFollowersIsNotExpectedToTalk() {
-        assertThat(new PairsCheck(1_000, Views::healthy).examine())
+        assertThat(rows(HealthChecks.connections(judged(healthy()))))
                 .extracting(Finding::finding)
                 .containsExactly("it heard n2 12 ms ago, n3 8 ms ago", "it heard n1 5 ms ago", "it heard n1 6 ms ago");
     }
@@ -180,7 +183,7 @@ class ClusterChecksTest {
     void aLeaderOrAFollowerThatNeverHeardTheOtherIsNamed() {
         ClusterView view = Views.of(
                 member(Node.of(1).leads().hears(0, -1, 8)), member(Node.of(2).hears(-1, 0, -1)), dead(3));
-        assertThat(new PairsCheck(1_000, () -> view).examine())
+        assertThat(rows(HealthChecks.connections(judged(view))))
                 .filteredOn(finding -> finding.verdict() == FAILED)
                 .extracting(Finding::subject)
                 .containsExactly("n2 -> n1", "n1 -> n2");
@@ -192,7 +195,7 @@ class ClusterChecksTest {
                 member(Node.of(1).leads()),
                 member(Node.of(2)),
                 member(Node.of(3).candidate().hears(-1, -1, 0)));
-        assertThat(new PairsCheck(1_000, () -> view).examine())
+        assertThat(rows(HealthChecks.connections(judged(view))))
                 .filteredOn(finding -> finding.verdict() == WARNING)
                 .extracting(Finding::finding)
                 .containsExactly("it is candidate and hears from no other node");
@@ -202,9 +205,9 @@ class ClusterChecksTest {
     void aNodeFarBehindIsWarnedOf() {
         ClusterView view = Views.of(
                 member(Node.of(1).leads().applied(100)), member(Node.of(2).applied(-900)), dead(3));
-        assertThat(verdicts(new LagCheck(() -> view).examine())).containsExactly(OK, OK);
+        assertThat(verdicts(rows(HealthChecks.lag(judged(view))))).containsExactly(OK, OK);
         ClusterView far = Views.of(member(Node.of(1).leads()), member(Node.of(2).applied(-901)));
-        assertThat(verdicts(new LagCheck(() -> far).examine())).containsExactly(OK, WARNING);
+        assertThat(verdicts(rows(HealthChecks.lag(judged(far))))).containsExactly(OK, WARNING);
     }
 
     @Test
@@ -236,17 +239,25 @@ class ClusterChecksTest {
     }
 
     private static List<Finding> doors(Optional<org.ftqueue.api.NodeId> toStart, ClusterView view) {
-        return new ReachabilityCheck(toStart, () -> view).examine();
+        return rows(HealthChecks.nodes(judged(view), toStart));
     }
 
     private static List<Verdict> verdicts(List<Finding> findings) {
         return findings.stream().map(Finding::verdict).toList();
     }
 
+    private static Supplier<Health> judged(ClusterView view) {
+        return () -> Health.of(view);
+    }
+
     private static Finding only(Check check) {
+        assertThat(rows(check)).hasSize(1);
+        return rows(check).get(0);
+    }
+
+    private static List<Finding> rows(Check check) {
         try {
-            assertThat(check.examine()).hasSize(1);
-            return check.examine().get(0);
+            return check.examine();
         } catch (Exception e) {
             throw new AssertionError(e);
         }

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import org.ftqueue.shell.environment.ClusterView.Availability;
+import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.shell.environment.Views;
+import org.ftqueue.shell.health.Availability;
+import org.ftqueue.shell.health.Problem;
 import org.junit.jupiter.api.Test;
 
 class OverviewTest {
@@ -42,24 +44,25 @@ class OverviewTest {
     @Test
     void aSilentNodeIsARow() {
         Overview overview = overview(null, Looks.at(1, "n2", -1, 110, 100));
-        assertThat(overview.availability()).isEqualTo(Availability.LED);
-        assertThat(overview.leader()).contains("n2");
+        assertThat(overview.health().availability()).isEqualTo(Availability.LED);
+        assertThat(overview.health().leader().map(NodeStatus::id)).contains(Views.id(2));
         NodeRow silent = overview.nodes().get(0);
-        assertThat(silent.answers()).isFalse();
+        assertThat(silent.health().has(Problem.SILENT)).isTrue();
         assertThat(silent.applied()).isEmpty();
-        assertThat(silent.lastHeardMillis()).hasValue(41_200);
+        assertThat(silent.health().lastHeardMillis()).hasValue(41_200);
     }
 
     @Test
     void standingIsWhatAMajoritySays() {
-        assertThat(overview(null, Looks.at(1, "", 1, 1, 1)).availability()).isEqualTo(Availability.NO_LEADER);
+        assertThat(overview(null, Looks.at(1, "", 1, 1, 1)).health().availability())
+                .isEqualTo(Availability.NO_LEADER);
         // Who leads alone does not know yet that nobody follows.
         Overview alone = overview(null, Looks.at(1, "n1", 1, -1, -1));
-        assertThat(alone.availability()).isEqualTo(Availability.NO_QUORUM);
-        assertThat(alone.leader()).isEmpty();
+        assertThat(alone.health().availability()).isEqualTo(Availability.NO_QUORUM);
+        assertThat(alone.health().leader()).isEmpty();
         assertThat(alone.queues()).hasValue(2);
         Overview gone = overview(null, Looks.at(1, "", -1, -1, -1));
-        assertThat(gone.availability()).isEqualTo(Availability.UNREACHABLE);
+        assertThat(gone.health().availability()).isEqualTo(Availability.UNREACHABLE);
         assertThat(gone.queues()).isEmpty();
     }
 
