@@ -19,7 +19,6 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.Answer;
@@ -28,6 +27,7 @@ import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.internal.wire.queue.GroupOps;
 import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.internal.wire.queue.JobOps;
+import org.ftqueue.shell.environment.QueuePages;
 import org.ftqueue.shell.render.Visible;
 
 /** Queues, items and chat accounts as the connected node has them: good enough to complete a word. */
@@ -47,17 +47,12 @@ final class Listings {
     static void queues(FtqClient client, long timeoutNanos, Consumer<ClusterSnapshot.Queue> seen)
             throws InterruptedException, ExecutionException, TimeoutException {
         long deadlineNanos = System.nanoTime() + timeoutNanos;
-        QueuePage page;
-        int afterId = 0;
-        do {
-            Future<Answer> answer = client.staleRead(new Query.ListQueues("*", afterId, Query.MAX_PAGE));
-            page = Replies.page(applied(answer, Math.max(0, deadlineNanos - System.nanoTime())));
-            page.queues().stream()
-                    .map(queue ->
-                            new ClusterSnapshot.Queue(queue.id(), queue.label().toString()))
-                    .forEach(seen);
-            afterId = page.lastId();
-        } while (page.more());
+        QueuePages pages = new QueuePages("*");
+        while (pages.hasMore()) {
+            Future<Answer> answer = client.staleRead(pages.query());
+            pages.advance(Replies.page(applied(answer, Math.max(0, deadlineNanos - System.nanoTime()))))
+                    .forEach(queue -> seen.accept(new ClusterSnapshot.Queue(queue.id(), queue.label().toString())));
+        }
     }
 
     /** Blocks until the first items of each state were seen, or the time for all of them is up. */

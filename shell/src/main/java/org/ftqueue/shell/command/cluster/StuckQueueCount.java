@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.cluster;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.ftqueue.admin.NodeProbe;
@@ -10,6 +9,7 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.internal.env.Clock;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.environment.QueuePages;
 import org.ftqueue.shell.invocation.Invocation;
 
 /** Counts the stuck queues that the caller may read. It asks the leader's replica, which needs no majority, and it fails no command. */
@@ -45,19 +45,18 @@ final class StuckQueueCount {
      */
     static Optional<String> line(IntFunction<Optional<QueueDetails.Page>> pages) {
         long stuck = 0;
-        QueueDetails.Page last = new QueueDetails.Page(List.of(), 0, true);
-        while (last.more()) {
-            QueueDetails.Page next = pages.apply(last.lastId()).orElse(null);
+        QueuePages listing = new QueuePages("*");
+        while (listing.hasMore()) {
+            QueueDetails.Page next = pages.apply(listing.query().afterId()).orElse(null);
             if (next == null) {
                 break;
             }
-            stuck += next.queues().stream()
+            stuck += listing.advance(next).stream()
                     .flatMap(queue -> queue.traffic().diagnosis().stream())
                     .filter(Diagnosis::isStuck)
                     .count();
-            last = next;
         }
-        String count = (last.more() ? "at least " : "") + stuck + (stuck == 1 ? " queue is" : " queues are");
+        String count = (listing.hasMore() ? "at least " : "") + stuck + (stuck == 1 ? " queue is" : " queues are");
         return stuck == 0 ? Optional.empty() : Optional.of(count + " stuck; 'ftq doctor' says why");
     }
 }

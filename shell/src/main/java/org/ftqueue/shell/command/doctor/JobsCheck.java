@@ -20,6 +20,7 @@ import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.environment.QueuePages;
 import org.ftqueue.wire.BatchRemedy;
 
 /**
@@ -103,10 +104,10 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
 
     private static List<QueueDetails> notable(FtqClient client) {
         List<QueueDetails> found = new ArrayList<>();
-        QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
-        while (page.more()) {
-            page = client.listDetails("*", page.lastId(), Query.MAX_PAGE).join();
-            page.queues().stream()
+        QueuePages pages = new QueuePages("*");
+        while (pages.hasMore()) {
+            Query.ListQueues next = pages.query();
+            pages.advance(client.listDetails(next.glob(), next.afterId(), next.rows()).join()).stream()
                     .filter(queue -> isReported(queue) || FullGroup.canBeIn(queue) || StuckQueues.isStuck(queue))
                     .forEach(found::add);
         }

@@ -9,6 +9,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.internal.wire.queue.ManagementOps;
+import org.ftqueue.shell.environment.QueuePages;
 import org.ftqueue.shell.invocation.Operations;
 
 /** Reads queues with their settings. All methods block. */
@@ -41,14 +42,7 @@ public final class QueueDescriptions {
     /** Reads those of them whose labels match this glob. */
     public static List<QueueDetails> matching(Operations operations, String glob) {
         List<QueueDetails> all = new ArrayList<>();
-        QueueDetails.Page page = null;
-        while (page == null || page.more()) {
-            var query =
-                    new Query.DescribeAll(new Query.ListQueues(glob, page == null ? 0 : page.lastId(), Query.MAX_PAGE));
-            page = ManagementOps.DESCRIBE_ALL.decodeReply(
-                    operations.readNow(query).applied().reply());
-            all.addAll(page.queues());
-        }
+        QueuePages.describe(glob, query -> operations.readNow(query).applied(), all::add);
         return all;
     }
 }

@@ -8,6 +8,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.internal.wire.queue.SettingTable;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.QueuePages;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ReadingCommand;
@@ -62,15 +63,12 @@ final class QueueList extends ReadingCommand {
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);
         List<QueueDetails> queues = new ArrayList<>();
-        QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
+        QueuePages pages = new QueuePages(glob);
         Operations.Done done;
         do {
-            int afterId = page.lastId();
-            var query = Invocation.checked(() -> new Query.ListQueues(glob, afterId, Query.MAX_PAGE));
-            done = operations.read(new Query.DescribeAll(query), read.stale());
-            page = ManagementOps.DESCRIBE_ALL.decodeReply(done.applied().reply());
-            queues.addAll(page.queues());
-        } while (page.more());
+            done = operations.read(new Query.DescribeAll(Invocation.checked(pages::query)), read.stale());
+            queues.addAll(pages.advance(ManagementOps.DESCRIBE_ALL.decodeReply(done.applied().reply())));
+        } while (pages.hasMore());
         List<List<Cell>> rows = queues.stream().map(QueueList::detailedCells).toList();
         // Pages are each linearizable, not all of them together: the position is that of the last one.
         return shell.print(Result.rows("queues", detailedColumns(queues), rows, done.position()));

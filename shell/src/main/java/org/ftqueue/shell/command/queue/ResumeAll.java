@@ -8,11 +8,10 @@ import java.util.stream.Collectors;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.internal.text.ShellWord;
-import org.ftqueue.internal.wire.queue.ManagementOps;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.QueuePages;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.PartialWork;
 import org.ftqueue.shell.render.Field;
@@ -51,23 +50,15 @@ final class ResumeAll {
     }
 
     private long resume(Set<Integer> except) {
-        QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
-        while (page.more()) {
-            var query = new Query.DescribeAll(new Query.ListQueues("*", page.lastId(), Query.MAX_PAGE));
-            page = ManagementOps.DESCRIBE_ALL.decodeReply(
-                    work.operations().readNow(query).applied().reply());
-            for (QueueDetails queue : page.queues()) {
-                int id = queue.summary().id();
-                if (queue.settings().paused() && !except.contains(id)) {
-                    var resume =
-                            new QueueCommand.Resume(QueueRef.of(queue.summary().label()));
-                    resumed.addAndGet(work.operations().changeAnew(resume).number());
-                    if (named.size() < MOST_NAMED) {
-                        named.add(ShellWord.of(queue.summary().label()));
-                    }
+        QueuePages.describe("*", query -> work.operations().readNow(query).applied(), queue -> {
+            Label label = queue.summary().label();
+            if (queue.settings().paused() && !except.contains(queue.summary().id())) {
+                resumed.addAndGet(work.operations().changeAnew(new QueueCommand.Resume(QueueRef.of(label))).number());
+                if (named.size() < MOST_NAMED) {
+                    named.add(ShellWord.of(label));
                 }
             }
-        }
+        });
         return resumed.get();
     }
 }

@@ -5,15 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.command.support.Part.Missing;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.QueuePages;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -30,18 +28,19 @@ final class QueueFigures {
         ClientOptions options =
                 ClientOptions.of(cluster.nodes()).withDeadline(deadline).withFollowLeader(false);
         List<QueueSummary> queues = new ArrayList<>();
-        boolean more = true;
+        QueuePages pages = new QueuePages("*");
         try (FtqClient client = FtqClient.connect(options)) {
-            for (int afterId = 0; more && queues.size() < MAX_QUEUES; ) {
-                QueuePage page = page(client, afterId);
-                queues.addAll(page.queues());
-                afterId = page.lastId();
-                more = page.more();
+            while (pages.hasMore() && queues.size() < MAX_QUEUES) {
+                Outcome outcome = client.staleRead(pages.query()).get().outcome();
+                if (!(outcome instanceof Outcome.Applied applied)) {
+                    throw new Missing("no node answered: " + outcome);
+                }
+                queues.addAll(pages.advance(Replies.page(applied)));
             }
         } catch (ExecutionException e) {
             throw new Missing(e.getCause().getMessage());
         }
-        return result(queues, labels, more);
+        return result(queues, labels, pages.hasMore());
     }
 
     static Result result(List<QueueSummary> queues, boolean labels, boolean more) {
@@ -73,13 +72,5 @@ final class QueueFigures {
                         "bytes", queues.stream().mapToLong(QueueSummary::bytes).sum()));
     }
 
-    private static QueuePage page(FtqClient client, int afterId)
-            throws InterruptedException, ExecutionException, Missing {
-        Answer answer = client.staleRead(new Query.ListQueues("*", afterId, Query.MAX_PAGE))
-                .get();
-        if (answer.outcome() instanceof Outcome.Applied applied) {
-            return Replies.page(applied);
-        }
-        throw new Missing("no node answered: " + answer.outcome());
-    }
+    
 }

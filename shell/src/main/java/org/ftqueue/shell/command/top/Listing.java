@@ -9,10 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.internal.wire.queue.ManagementOps;
+import org.ftqueue.shell.environment.QueuePages;
 
 /**
  * Lists queues a bounded number at a time and goes on where it stopped, so that a look at a hundred thousand of them
@@ -26,7 +28,7 @@ final class Listing implements AutoCloseable {
     private Optional<NodeAddress> connected = Optional.empty();
     private Optional<FtqClient> client = Optional.empty();
 
-    private int afterId;
+    private QueuePages listing = new QueuePages("*");
     private long roundStartedNanos;
     private OptionalLong roundMillis = OptionalLong.empty();
 
@@ -41,14 +43,16 @@ final class Listing implements AutoCloseable {
         long enoughNanos = System.nanoTime() + PATIENCE.toNanos();
         try {
             for (int pages = 0; pages < PAGES_A_LOOK && System.nanoTime() < enoughNanos; pages++) {
-                ListedQueues page = ask();
+                QueueDetails.Page page = ask();
+ int afterId = listing.query().afterId();
                 long nanos = System.nanoTime();
-                changed |= table.observe(afterId, page, nanos);
+                changed |= table.observe(afterId, ListedQueues.of(page), nanos);
                 if (afterId == 0) {
                     roundStartedNanos = nanos;
                 }
-                afterId = page.more() ? page.lastId() : 0;
-                if (!page.more()) {
+                listing.advance(page);
+ if (!listing.hasMore()) {
+ listing = new QueuePages("*");
                     roundMillis = OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(nanos - roundStartedNanos));
                     break;
                 }
@@ -59,19 +63,15 @@ final class Listing implements AutoCloseable {
         return changed;
     }
 
-    private ListedQueues ask() throws InterruptedException, ExecutionException, TimeoutException {
-        Query.ListQueues page = new Query.ListQueues("*", afterId, Query.MAX_PAGE);
-        if (ask(new Query.DescribeAll(page)) instanceof Outcome.Applied applied) {
-            return ListedQueues.of(ManagementOps.DESCRIBE_ALL.decodeReply(applied.reply()));
-        }
-        throw new TimeoutException("no page");
-    }
-
-    private Outcome ask(Query query) throws InterruptedException, ExecutionException, TimeoutException {
-        return client.orElseThrow()
-                .staleRead(query)
+    private QueueDetails.Page ask() throws InterruptedException, ExecutionException, TimeoutException {
+        Outcome outcome = client.orElseThrow()
+                .staleRead(new Query.DescribeAll(listing.query()))
                 .get(2 * PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .outcome();
+        if (outcome instanceof Outcome.Applied applied) {
+            return ManagementOps.DESCRIBE_ALL.decodeReply(applied.reply());
+        }
+        throw new TimeoutException("no page");
     }
 
     private void connect(NodeAddress node) {
@@ -87,7 +87,7 @@ final class Listing implements AutoCloseable {
     /** Another cluster: nothing that was seen is true of it. */
     void forget() {
         table.clear();
-        afterId = 0;
+ listing = new QueuePages("*");
     }
 
     List<QueueRow> rows() {
