@@ -28,6 +28,8 @@ import org.ftqueue.report.QueueOverview;
 import org.ftqueue.report.QueueOverview.Others;
 import org.ftqueue.report.QueueOverview.Ranked;
 import org.ftqueue.report.Sight;
+import org.ftqueue.view.QueueView;
+import org.ftqueue.view.ViewJson;
 
 /**
  * What the console shows of a node, in the JSON of {@code docs/reference/metrics.md}. Names are those of {@code ftq -o json}. No items:
@@ -181,8 +183,9 @@ final class ConsoleJson {
     private void queues(QueueOverview all) throws IOException {
         json.writeNumberField("queueCount", sight.isAll() ? node.queues() : all.queueCount());
         json.writeNumberField("items", sight.isAll() ? node.items() : all.itemCount());
-        QueueJson.traffic(json, all.traffic());
-        QueueJson.outcomes(json, all.jobs().outcomes());
+        ViewJson.fields(json, QueueView.traffic().of(all.traffic()));
+        ViewJson.fields(json, QueueView.outcomes().of(all.jobs().outcomes()));
+        json.writeNumberField("cancelled", all.jobs().outcomes().cancelled());
         json.writeNumberField("stuckQueues", all.stuckCount());
         json.writeNumberField("failingSchedules", all.jobs().failingSchedules());
         json.writeNumberField("unfinishedBatches", all.jobs().unfinishedBatches());
@@ -195,7 +198,10 @@ final class ConsoleJson {
         Others others = all.others();
         json.writeObjectFieldStart("others");
         json.writeNumberField("count", others.count());
-        QueueJson.counts(json, others.ready(), others.leased(), others.delayed(), others.dead());
+        json.writeNumberField("size", others.ready());
+json.writeNumberField("leased", others.leased());
+json.writeNumberField("delayed", others.delayed());
+json.writeNumberField("dead", others.dead());
         json.writeNumberField("oldestReadyMillis", others.oldestReadyMillis());
         json.writeNumberField("waiting", others.waiting());
         json.writeNumberField("failureRatio", others.recent().failureRatio());
@@ -206,7 +212,7 @@ final class ConsoleJson {
         QueueDetails details = ranked.details();
         QueueSummary queue = details.summary();
         json.writeStartObject();
-        QueueJson.fields(json, details, ranked.forDeadLetters());
+        ViewJson.fields(json, QueueJson.figures(details, ranked.forDeadLetters()));
         json.writeNumberField("failureRatio", ranked.recent().failureRatio());
         json.writeStringField("topCommand", command("top", "--id " + queue.id()));
         json.writeStringField("itemsCommand", command("items", words(queue.label())));

@@ -1,17 +1,20 @@
 package org.ftqueue.shell.render;
 
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.view.View;
 
 /** One value of a result. */
 public sealed interface Cell {
@@ -114,7 +117,7 @@ public sealed interface Cell {
 
     Cell ABSENT = new Absent();
 
-    /** Numbers, truth values and bytes as what they are, anything else as its text; absent where an optional is empty. */
+    /** Numbers, truth values, bytes and the values of a {@link View} as what they are, anything else as its text; absent where an optional is empty. */
     static Cell of(Object value) {
         if (value instanceof Cell cell) {
             return cell;
@@ -130,6 +133,18 @@ public sealed interface Cell {
             return new Flag(flag);
         } else if (value instanceof byte[] bytes) {
             return new Bytes(bytes);
+        } else if (value instanceof View.Millis millis) {
+            return new Millis(millis.value());
+        } else if (value instanceof View.Json json) {
+            return new Json(json.text());
+        } else if (value instanceof BigDecimal decimal) {
+            return new Real(decimal.doubleValue(), decimal.scale());
+        } else if (value instanceof List<?> list) {
+            return new Names(list.stream().map(Object::toString).toList());
+        } else if (value instanceof Map<?, ?> map) {
+            return new Members(map.entrySet().stream()
+                    .map(each -> Field.onlyData(each.getKey().toString(), each.getValue()))
+                    .toList());
         }
         return new Text(value.toString());
     }

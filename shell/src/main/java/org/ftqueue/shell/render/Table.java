@@ -3,7 +3,9 @@ package org.ftqueue.shell.render;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A table that is printed for many things of one kind: each column stands beside what a row has in it.
@@ -13,6 +15,52 @@ import java.util.function.Function;
 public final class Table<T> {
     private final List<Column> columns = new ArrayList<>();
     private final List<Function<? super T, ?>> values = new ArrayList<>();
+
+    /** Returns a table with these fields of a view. Only JSON and CSV have them, until {@link #show} says otherwise. */
+    public static <T> Table<T> ofView(Map<String, Function<T, ?>> fields) {
+        Table<T> table = new Table<>();
+        fields.forEach((name, value) -> table.column(Column.onlyData(name), value));
+        return table;
+    }
+
+    /** Replaces the columns that have the paths of these. Their places and values stay. */
+    public Table<T> show(Column... replacements) {
+        for (Column column : replacements) {
+            columns.set(indexOf(column.path()), column);
+        }
+        return this;
+    }
+
+    /** Changes how a column is shown. */
+    public Table<T> change(String path, UnaryOperator<Column> change) {
+        return show(change.apply(columns.get(indexOf(path))));
+    }
+
+    /** Replaces the values of a column. */
+    public Table<T> value(String path, Function<? super T, ?> value) {
+        values.set(indexOf(path), value);
+        return this;
+    }
+
+    /** Returns a table with only these columns, in this order. */
+    public Table<T> select(Collection<String> paths) {
+        Table<T> selected = new Table<>();
+        paths.forEach(path -> selected.column(columns.get(indexOf(path)), values.get(indexOf(path))));
+        return selected;
+    }
+
+    private int indexOf(String path) {
+        return columns.stream().map(Column::path).toList().indexOf(path);
+    }
+
+    /** Returns the columns with the values of a single thing, in a new list. */
+    public List<Field> fields(T of) {
+        List<Field> fields = new ArrayList<>();
+        for (Cell cell : row(of)) {
+            fields.add(new Field(columns.get(fields.size()), cell));
+        }
+        return fields;
+    }
 
     /**
      * Adds a column behind the others.

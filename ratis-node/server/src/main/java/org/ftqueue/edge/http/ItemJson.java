@@ -1,134 +1,72 @@
 package org.ftqueue.edge.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ftqueue.api.Attributes;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
-import org.ftqueue.api.Progress;
+import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.view.JobView;
+import org.ftqueue.view.ScheduleView;
+import org.ftqueue.view.View;
 import org.ftqueue.wire.TaskName;
 
-/** Writes items for the console. A body is Base64, so that the page gets its exact bytes. Thread-safe. */
+/** Writes the views of jobs and schedules for the console. A body is Base64, so that the page gets its exact bytes. Thread-safe. */
 final class ItemJson {
+    private static final View<QueuedItem> JOB = JobView.create();
+    private static final View<ScheduleInfo> SCHEDULE = ScheduleView.create();
+
     private ItemJson() {}
 
     /** Returns a page of items, with so many bytes of each body and result. Only a whole item has its attributes and checkpoints; the rest takes at most about 17 KiB. */
     static String of(ItemPage page, int mostBytes, boolean whole) {
-        return JsonText.object(json -> {
-            json.writeArrayFieldStart("items");
-            for (QueuedItem item : page.items()) {
-                json.writeStartObject();
-                fields(json, item, mostBytes);
-                if (whole) {
-                    attributes(json, item.attributes());
-                    checkpoints(json, item.checkpoints());
-                }
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            JsonText.optional(json, "next", page.next());
-        });
+        return JsonText.page("items", page.items().stream().map(item -> job(item, mostBytes, whole)).toList(), page.next());
+    }
+
+    /** Returns a page of schedules, with so many bytes of each item. */
+    static String of(ScheduleInfo.Page page, int mostBytes) {
+        return JsonText.page("schedules", page.schedules().stream().map(info -> schedule(info, mostBytes)).toList(), page.next().map(Query.ListSchedules::after));
     }
 
     /** Returns the state that each item of a command had; null for an item that was left alone. */
     static String of(List<Optional<ItemState>> states) {
-        return JsonText.object(json -> {
-            json.writeArrayFieldStart("states");
-            for (Optional<ItemState> state : states) {
-                json.writeString(state.map(ItemState::word).orElse(null));
-            }
-            json.writeEndArray();
-        });
+        return JsonText.object(Map.of("states", states.stream().map(state -> state.map(ItemState::word)).toList()));
     }
 
-    private static void fields(JsonGenerator json, QueuedItem item, int mostBytes) throws IOException {
-        json.writeStringField("id", item.id().toString());
-        json.writeStringField("queue", item.queue().toString());
-        json.writeStringField("state", item.stateWord());
-        json.writeStringField("seen", SeenText.of(item));
-        json.writeNumberField("deliveries", item.deliveries());
-        JsonText.optional(json, "group", item.group());
-        JsonText.optional(json, "pushedAt", item.pushedAt());
-        JsonText.optional(json, "dueAt", item.dueAt());
-        JsonText.optional(json, "expiresAt", item.expiresAt());
-        holder(json, "holder", item.holder());
-        if (item.failure().isPresent()) {
-            QueuedItem.Failure failure = item.failure().get();
-            json.writeObjectFieldStart("failure");
-            json.writeStringField("reason", failure.reason());
-            JsonText.optional(json, "at", failure.at());
-            holder(json, "worker", failure.worker());
-            json.writeStringField("queue", failure.queue().toString());
-            json.writeEndObject();
+    private static Map<String, Object> job(QueuedItem item, int mostBytes, boolean whole) {
+        Map<String, Object> fields = JOB.of(item);
+        fields.put("seen", SeenText.of(item));
+        fields.put("steps", item.checkpoints().size());
+        fields.put("result", item.result().map(result -> Map.of("bytes", result.length, "base64", base64(result, mostBytes))));
+        if (whole) {
+            // A list of texts, since a browser would reorder the names of an object and round its numbers.
+            fields.put("checkpoints", item.checkpoints().entrySet().stream().map(each -> Map.of("name", each.getKey(), "value", each.getValue())).toList());
+        } else {
+            fields.remove("attributes");
+            fields.remove("checkpoints");
         }
-        JsonText.optional(json, "batch", item.batch());
-        JsonText.optional(json, "doneAt", item.doneAt());
-        if (item.result().isPresent()) {
-            byte[] result = item.result().get();
-            json.writeObjectFieldStart("result");
-            bytes(json, result.length, result, mostBytes);
-            json.writeEndObject();
-        }
-        if (item.progress().isPresent()) {
-            progress(json, item.progress().get());
-        }
-        json.writeNumberField("steps", item.checkpoints().size());
-        task(json, item.body());
-        bytes(json, item.length(), item.body(), mostBytes);
+        return withBody(fields, item.body(), mostBytes);
     }
 
-    /** Writes the name of the task that a body calls, or null, into an open object. */
-    static void task(JsonGenerator json, byte[] body) throws IOException {
-        String name = TaskName.of(body);
-        json.writeStringField("task", name.isEmpty() ? null : name);
+    private static Map<String, Object> schedule(ScheduleInfo info, int mostBytes) {
+        Map<String, Object> fields = SCHEDULE.of(info);
+        fields.put("bytes", info.definition().item().length);
+        return withBody(fields, info.definition().item(), mostBytes);
     }
 
-    private static void progress(JsonGenerator json, Progress progress) throws IOException {
-        json.writeObjectFieldStart("progress");
-        json.writeNumberField("done", progress.done());
-        JsonText.optional(json, "total", progress.total());
-        json.writeStringField("text", progress.text());
-        json.writeEndObject();
+    /** Replaces the body by its beginning, and adds the name of the task that it calls. */
+    private static Map<String, Object> withBody(Map<String, Object> fields, byte[] body, int mostBytes) {
+        fields.remove("item");
+        fields.put("task", Optional.of(TaskName.of(body)).filter(name -> !name.isEmpty()));
+        fields.put("base64", base64(body, mostBytes));
+        return fields;
     }
 
-    /** Writes a list of texts, since a browser would reorder the names of an object and round its numbers. */
-    private static void checkpoints(JsonGenerator json, Map<String, String> checkpoints) throws IOException {
-        json.writeArrayFieldStart("checkpoints");
-        for (Map.Entry<String, String> checkpoint : checkpoints.entrySet()) {
-            json.writeStartObject();
-            json.writeStringField("name", checkpoint.getKey());
-            json.writeStringField("value", checkpoint.getValue());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-    }
-
-    /** Writes the whole length of a body or result, and its beginning, into an open object. */
-    static void bytes(JsonGenerator json, int length, byte[] bytes, int mostBytes) throws IOException {
-        json.writeNumberField("length", length);
-        json.writeFieldName("base64");
-        json.writeBinary(bytes, 0, Math.min(bytes.length, mostBytes));
-    }
-
-    private static void holder(JsonGenerator json, String name, Optional<QueuedItem.Holder> holder) throws IOException {
-        if (holder.isPresent()) {
-            json.writeObjectFieldStart(name);
-            json.writeStringField("identity", holder.get().identity());
-            json.writeStringField("worker", holder.get().worker());
-            JsonText.optional(json, "since", holder.get().since());
-            json.writeEndObject();
-        }
-    }
-
-    static void attributes(JsonGenerator json, Attributes attributes) throws IOException {
-        json.writeObjectFieldStart("attributes");
-        for (Map.Entry<String, String> attribute : attributes.values().entrySet()) {
-            json.writeStringField(attribute.getKey(), attribute.getValue());
-        }
-        json.writeEndObject();
+    private static String base64(byte[] bytes, int mostBytes) {
+        return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, Math.min(bytes.length, mostBytes)));
     }
 }

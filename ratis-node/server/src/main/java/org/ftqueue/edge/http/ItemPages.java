@@ -155,7 +155,7 @@ final class ItemPages {
     private static void schedules(ConsoleCall call) {
         Query.ListSchedules list =
                 new Query.ListSchedules(call.request().optional("from").orElse(""));
-        read(call, ScheduleOps.LIST_SCHEDULES, list, page -> ScheduleJson.of(page, PREVIEW_BYTES));
+        read(call, ScheduleOps.LIST_SCHEDULES, list, page -> ItemJson.of(page, PREVIEW_BYTES));
     }
 
     private static String scheduleName(ConsoleCall call) {

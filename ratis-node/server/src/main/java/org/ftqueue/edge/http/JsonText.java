@@ -5,8 +5,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ftqueue.view.ViewJson;
 
 /** Writes the JSON objects that the console reads. Thread-safe. */
 public final class JsonText {
@@ -32,6 +35,19 @@ public final class JsonText {
             throw new UncheckedIOException(e);
         }
         return text.toString();
+    }
+
+    /** Returns one object with these values of a view. */
+    static String object(Map<String, ?> fields) {
+        return object(json -> ViewJson.fields(json, fields));
+    }
+
+    /** Returns one page of a listing. {@code next} is the place where the next page begins, and is empty at the end. */
+    static String page(String name, List<?> rows, Optional<?> next) {
+        return object(json -> {
+            ViewJson.fields(json, Map.of(name, rows));
+            optional(json, "next", next);
+        });
     }
 
     /** Writes a field with the {@code toString()} of the value, or with null if there is no value. */

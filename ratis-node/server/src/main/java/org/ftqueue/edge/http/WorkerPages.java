@@ -1,7 +1,5 @@
 package org.ftqueue.edge.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +12,15 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.internal.wire.ConnectedWorker;
+import org.ftqueue.view.View;
+import org.ftqueue.view.ViewJson;
+import org.ftqueue.view.WorkerView;
 import org.ftqueue.wire.WorkerList;
 
 /** The workers that are connected to any member, for the console. */
 final class WorkerPages {
+    private static final View<ConnectedWorker> WORKER = WorkerView.create();
+
     private WorkerPages() {}
 
     /** The other members answer this node, which may see everything. So the caller's rights are applied here. */
@@ -58,28 +61,12 @@ final class WorkerPages {
                 json.writeBooleanField("complete", shown.complete());
                 json.writeArrayFieldStart("workers");
                 for (ConnectedWorker worker : shown.workers()) {
-                    write(json, worker);
+                    ViewJson.value(json, WORKER.of(worker));
                 }
                 json.writeEndArray();
                 json.writeEndObject();
             }
             json.writeEndArray();
         });
-    }
-
-    private static void write(JsonGenerator json, ConnectedWorker worker) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("worker", worker.name());
-        json.writeStringField("identity", worker.identity());
-        json.writeStringField("address", worker.address());
-        json.writeStringField("state", worker.state().word());
-        json.writeNumberField("running", worker.running());
-        json.writeNumberField("heardMillis", worker.heardMillis());
-        json.writeArrayFieldStart("queues");
-        for (ConnectedWorker.Queue queue : worker.queues()) {
-            json.writeString(queue.label().toString());
-        }
-        json.writeEndArray();
-        json.writeEndObject();
     }
 }

@@ -99,7 +99,7 @@ const asCall = tokens => tokens.map(([token, depth], at) => {
 /** Returns the arguments of a task as they are written in a call, such as `(7, lang="de")`. Other JSON with a name is shown as it is. */
 export const argumentsOf = item => {
   const bytes = bytesOf(item);
-  const isCut = bytes.length < item.length;
+  const isCut = bytes.length < item.bytes;
   const tokens = decoded(bytes, isCut)?.match(TOKEN) ?? [];
   if (!ARGUMENT_FIELDS.some(name => tokens.includes(`"${name}"`))) return preview(item);
   const parts = ARGUMENT_FIELDS.map(name => asCall(tokensIn(tokens, name)));
@@ -109,7 +109,7 @@ export const argumentsOf = item => {
 /** Returns the beginning of an item's body as one line. */
 export const preview = item => {
   const bytes = bytesOf(item);
-  const isCut = bytes.length < item.length;
+  const isCut = bytes.length < item.bytes;
   const text = decoded(bytes, isCut);
   return (text === null ? hex(bytes) : visibleLine(text.replace(/\s+/g, blanks => blanks.includes('\n') ? ' ' : blanks))) + (isCut ? '…' : '');
 };

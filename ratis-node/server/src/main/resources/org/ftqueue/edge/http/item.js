@@ -20,7 +20,7 @@ const queueLink = label => make('a', { href: href({ queue: label }) }, named(lab
 /** Shows a body or a result in the elements whose ids begin with `id`. */
 const showBytes = (id, item) => {
   const bytes = bytesOf(item);
-  const buttons = forms(bytes, item.length).map(([name, text]) => {
+  const buttons = forms(bytes, item.bytes).map(([name, text]) => {
     const button = make('button', { type: 'button' }, name);
     button.addEventListener('click', () => {
       say($(id), text);
@@ -31,7 +31,7 @@ const showBytes = (id, item) => {
   });
   $(`${id}-forms`).replaceChildren(...buttons);
   buttons[0].click();
-  say($(`${id}-size`), sizeNote(bytes, item.length));
+  say($(`${id}-size`), sizeNote(bytes, item.bytes));
 };
 
 const showFailure = failure => {
@@ -40,7 +40,7 @@ const showFailure = failure => {
   say($('failure-reason'), visibleLines(failure.reason));
   describe($('failure-record'), [
     time('Failed', failure.at),
-    failure.worker && ['Worker', ...holderName(failure.worker)],
+    Boolean(failure.worker || failure.identity) && ['Worker', ...holderName(failure)],
     ['Failed in', queueLink(failure.queue)]]);
 };
 
@@ -104,7 +104,7 @@ const itemPart = (queue, id) => ({
     return () => {
       showGone(false);
       $('item').hidden = false;
-      if (shown.item?.base64 !== item.base64 || shown.item.length !== item.length) showContent(item);
+      if (shown.item?.base64 !== item.base64 || shown.item.bytes !== item.bytes) showContent(item);
       show(item);
       followInEditor(item);
       shown = { queue, item };

@@ -7,7 +7,7 @@ import { Failure, get } from './requests.js';
 import { keep, recall } from './stored.js';
 import { $, say } from './text.js';
 
-/** @typedef {import('./types.js').Item & { seen: string, length: number, steps: number }} WholeItem */
+/** @typedef {import('./types.js').Item & { seen: string, bytes: number, steps: number }} WholeItem */
 
 /**
  * A text field turns every line end into a line feed. So the field has `stands`, where the body has `meant`.
@@ -57,7 +57,7 @@ const checkSize = ({ lineEnds }) =>
   field.setCustomValidity(new Blob([typedBody(lineEnds)]).size > MOST_BYTES ? 'A body has at most 1 MiB. Shorten the text.' : '');
 
 /** @type {(item: WholeItem) => string | null} */
-const textOf = item => decoded(bytesOf(item), bytesOf(item).length < item.length);
+const textOf = item => decoded(bytesOf(item), bytesOf(item).length < item.bytes);
 
 /** @type {(item: WholeItem) => boolean} */
 export const canBeEdited = item => item.state !== 'delayed' && canBeRetried(item) && textOf(item) !== null;

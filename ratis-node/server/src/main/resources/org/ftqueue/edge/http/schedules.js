@@ -7,7 +7,7 @@ import { keyed, patch } from './patch.js';
 import { get } from './requests.js';
 import { $, counted, duration, make, named, say, visible, visibleLine } from './text.js';
 
-const result = ({ queue, lastItem, lastFailure }) => lastItem ? ['pushed ', make('a', { href: href({ queue, item: lastItem }) }, lastItem)]
+const result = ({ queue, lastItemId, lastFailure }) => lastItemId ? ['pushed ', make('a', { href: href({ queue, item: lastItemId }) }, lastItemId)]
   : lastFailure ? [make('span', { className: 'reason' }, visibleLine(lastFailure))] : [];
 
 const options = ({ unique, ttlMillis, group, attributes }) => [
@@ -23,8 +23,8 @@ const row = schedule => keyed(schedule.name, make('tr', {},
   make('th', { scope: 'row', className: 'name', title: schedule.name }, schedule.name),
   cell('name', '', make('code', { title: schedule.when }, schedule.when)),
   cell('name', 'to ', make('a', { href: href({ queue: schedule.queue }) }, named(schedule.queue))),
-  schedule.paused ? cell('', '', make('span', { className: 'badge' }, 'paused')) : timeCell('next ', schedule.next[0]),
-  timeCell('last ', schedule.lastDue),
+  schedule.paused ? cell('', '', make('span', { className: 'badge' }, 'paused')) : timeCell('next ', schedule.next),
+  timeCell('last ', schedule.last),
   cell('text', '', ...result(schedule)),
   bodyCell(schedule, ...options(schedule)),
   cell('buttons', '', pauseButton(schedule))));

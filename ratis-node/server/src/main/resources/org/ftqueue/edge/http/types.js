@@ -6,7 +6,7 @@
  * @typedef {{ queues: Queue[] }} Figures console.json
  * @typedef {{ cause: string, text: string, healthy: boolean, stuck: boolean }} Diagnosis
  * @typedef {{ done: number, total: number | null, text: string }} Progress
- * @typedef {{ id: string, queue: string, state: string, progress?: Progress, failure?: { reason: string, at: string | null } }} Item
+ * @typedef {{ id: string, queue: string, state: string, progress: Progress | null, failure: { reason: string, at: string | null } | null }} Item
  *
  * @typedef {{
  *   task: string | null, perSecond: number, acknowledged: number, failed: number, runP50Millis: number | null, runP95Millis: number | null

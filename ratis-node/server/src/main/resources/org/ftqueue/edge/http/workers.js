@@ -71,7 +71,8 @@ const readWork = async signal => {
 const show = () => {
   if (!nodes) return;
   const { held, busy, isPart } = work ?? { held: [], busy: [] };
-  const entries = nodes.flatMap(({ id: node, workers }) => workers.map(worker => ({ holder: { ...worker, node }, items: [], recent: [], connected: true })));
+  const entries = nodes.flatMap(({ id: node, workers }) => workers.map(worker =>
+    ({ holder: { ...worker, worker: worker.name ?? '', node }, items: [], recent: [], connected: true })));
   entries.sort((one, other) => (other.holder.state === 'silent') - (one.holder.state === 'silent') || one.holder.worker.localeCompare(other.holder.worker));
   const connectedCount = entries.length;
   const entryOf = holder => entries.find(entry => isHolder(entry.holder, holder));

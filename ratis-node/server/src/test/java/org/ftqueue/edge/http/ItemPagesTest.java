@@ -126,10 +126,10 @@ class ItemPagesTest {
         apply(new QueueCommand.Push(JOBS, List.of(new byte[100_000]), PushOptions.NONE.withAttribute("a", "b")));
 
         assertThat(ask("/items?queue=jobs&count=200").text())
-                .contains("\"length\":100000,\"base64\":\"" + "A".repeat(342) + "==\"}")
+                .contains("\"bytes\":100000,", "\"base64\":\"" + "A".repeat(342) + "==\"}")
                 .doesNotContain("attributes");
         assertThat(ask("/items?queue=jobs&id=1-2").text())
-                .contains("\"base64\":\"" + "A".repeat(87_382) + "==\",\"attributes\":{\"a\":\"b\"}");
+                .contains("\"base64\":\"" + "A".repeat(87_382) + "==\"}", "\"attributes\":{\"a\":\"b\"}");
     }
 
     @Test

@@ -8,26 +8,12 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
-import org.ftqueue.shell.render.Cell;
-import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Visible;
 
 /** Shows the diagnosis that a node has made of a queue. */
 final class DiagnosisOutput {
     private DiagnosisOutput() {}
-
-    /** Returns the object for JSON, or null. */
-    static Cell cell(Optional<Diagnosis> diagnosis) {
-        return diagnosis
-                .<Cell>map(found -> new Cell.Members(List.of(
-                        Field.onlyData("cause", found.cause()),
-                        Field.onlyData("text", found.text()),
-                        Field.onlyData("healthy", found.healthy()),
-                        Field.onlyData("stuck", found.isStuck()),
-                        Field.onlyData("stillMillis", found.stillMillis()))))
-                .orElse(Cell.ABSENT);
-    }
 
     /** Returns one line for a person, without control characters. Its commands reach the cluster that was asked. */
     static String line(Diagnosis diagnosis, Output output) {

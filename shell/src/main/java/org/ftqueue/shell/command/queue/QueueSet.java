@@ -108,9 +108,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 Field.notPlain("deadLetters", options.deadLettersOf(label)),
                 done.position(),
                 done.requestId()));
-        fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings()), visibility));
-        fields.addAll(SettingsColumns.lastFields(changes.appliedTo(now.settings())));
-        fields.addAll(SettingsColumns.appendedFields(changes.appliedTo(now.settings())));
+        fields.addAll(QueueColumns.ofSettings(changes.appliedTo(now.settings()), visibility));
         return operations.print(done, Result.one(fields));
     }
 

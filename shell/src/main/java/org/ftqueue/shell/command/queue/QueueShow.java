@@ -1,19 +1,12 @@
 package org.ftqueue.shell.command.queue;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.ftqueue.api.QueueDetails;
-import org.ftqueue.api.QueueOptions;
-import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ReadingCommand;
-import org.ftqueue.shell.render.Cell;
-import org.ftqueue.shell.render.Column;
-import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,60 +46,12 @@ final class QueueShow extends ReadingCommand implements DashedWords {
         var described = QueueDescriptions.describe(argument.queue(), query -> operations.read(query, read.stale()));
         QueueDetails details = described.details();
         QueueSummary queue = details.summary();
-        QueueOptions options = details.options();
-        List<Field> fields = new ArrayList<>(List.of(
-                Field.everywhere("id", queue.id()),
-                Field.everywhere("label", queue.label().toString()),
-                new Field(Column.everywhere("size").titled("ready"), Cell.of(queue.size())),
-                Field.everywhere("leased", details.leased()),
-                Field.everywhere("delayed", details.delayed()),
-                Field.everywhere("dead", details.dead()),
-                new Field(
-                        Column.everywhere("oldestReadyMillis").titled("oldest"),
-                        new Cell.Millis(details.oldestReadyMillis())),
-                Field.onlyData("bytes", queue.bytes()),
-                Field.onlyData("pushed", queue.pushed()),
-                Field.onlyData("popped", queue.popped()),
-                new Field(
-                        Column.notPlain("maxDeliveries").titled("deliveries").rank(1),
-                        Cell.Limit.onDeliveries(options.maxDeliveries())),
-                new Field(
-                        Column.notPlain("deadLetters").titled("dead letters").rank(1),
-                        Cell.of(options.deadLettersOf(queue.label())))));
-        List<Cell> traffic = TrafficColumns.cells(details.traffic());
-        for (int i = 0; i < traffic.size(); i++) {
-            fields.add(new Field(TrafficColumns.COLUMNS.get(i), traffic.get(i)));
-        }
-        fields.add(described.done().position());
-        fields.addAll(SettingsColumns.fields(
-                details.settings(), VisibilityTimeout.read(described, query -> operations.read(query, read.stale()))));
-        List<Field> outcomes = new ArrayList<>(OutcomeColumns.fields(details.outcomes()));
+        VisibilityTimeout visibility = VisibilityTimeout.read(described, query -> operations.read(query, read.stale()));
+        ExitCode code = shell.print(Result.one(QueueColumns.ofOne(details, described.done().position(), visibility)));
         if (!shell.output().forPeople()) {
-            fields.addAll(outcomes);
+            return code;
         }
-        fields.addAll(SettingsColumns.lastFields(details.settings()));
-        fields.add(new Field(
-                SettingsColumns.column("groups", details.settings().fairness().fair()), Cell.of(details.groups())));
-        (shell.output().forPeople() ? outcomes : fields).add(OutcomeColumns.cancelled(details.outcomes()));
-        if (!shell.output().forPeople()) {
-            fields.addAll(JobTimes.fields(details));
-            fields.add(Field.onlyData("unconverted", details.unconverted()));
-            fields.addAll(SettingsColumns.appendedFields(details.settings()));
-            fields.add(heldGroups(details));
-            fields.add(new Field(
-                    Column.onlyJson("diagnosis"),
-                    DiagnosisOutput.cell(details.traffic().diagnosis())));
-            return shell.print(Result.one(fields));
-        }
-        fields.addAll(SettingsColumns.appendedFields(details.settings()));
-        fields.add(heldGroups(details));
-        // One line has no space for all.
-        List<Result> further = new ArrayList<>(JobTimes.tables(details));
-        if (!details.outcomes().equals(QueueOutcomes.NONE)) {
-            further.add(0, Result.one(outcomes));
-        }
-        ExitCode code = shell.print(Result.one(fields));
-        for (Result table : further) {
+        for (Result table : QueueColumns.furtherTables(details)) {
             shell.output().tell("");
             shell.print(table);
         }
@@ -122,11 +67,5 @@ final class QueueShow extends ReadingCommand implements DashedWords {
             shell.output().tell(DiagnosisOutput.line(diagnosis, shell.output()));
         });
         return code;
-    }
-
-    private static Field heldGroups(QueueDetails details) {
-        return new Field(
-                SettingsColumns.column("heldGroups", details.heldGroups() > 0).titled("held groups"),
-                Cell.of(details.heldGroups()));
     }
 }

@@ -25,6 +25,7 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.StatusLine;
+import org.ftqueue.view.QueueView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -108,7 +109,7 @@ final class QueueStatus extends ReadingCommand implements DashedWords {
                 output.print(ItemColumns.of(output.format())
                         .column(
                                 Column.onlyJson("diagnosis"),
-                                same -> DiagnosisOutput.cell(DiagnosisOutput.of(same, operations)))
+                                same -> DiagnosisOutput.of(same, operations).map(QueueView::diagnosis))
                         .column(Column.onlyJson("waits"), same -> GroupWait.of(same, operations))
                         .one(item));
             case CSV -> output.print(ItemColumns.of(output.format()).one(item));

@@ -16,6 +16,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.view.JobView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -111,11 +112,11 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 taken.lease().delivery(),
                 item.body(),
                 item.id(),
-                ItemColumns.attributes(item.attributes()),
+                item.attributes().values(),
                 item.group(),
                 item.batch(),
                 item.idempotencyKey(),
-                ItemColumns.checkpoints(item.checkpoints()),
-                item.progress().map(ItemColumns::progress));
+                JobView.checkpoints(item),
+                JobView.progress(item));
     }
 }

@@ -22,6 +22,7 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
+import org.ftqueue.view.ScheduleView;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -124,7 +125,7 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
         if (!changed) {
             shell.output().remark("nothing changed: schedule '" + name + "' exists already");
         } else if (shell.output().forPeople()) {
-            String due = "is next due at " + ScheduleList.inZone(timetable, times.next(System.currentTimeMillis()));
+            String due = "is next due at " + ScheduleView.inZone(timetable, times.next(System.currentTimeMillis()));
             boolean paused = replace && isPaused(operations);
             shell.output()
                     .remark("schedule '" + name + "' " + (paused ? "stays paused, until 'ftq schedule resume'" : due));

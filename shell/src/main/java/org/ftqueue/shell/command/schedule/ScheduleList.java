@@ -1,31 +1,26 @@
 package org.ftqueue.shell.command.schedule;
 
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand.Query.ListSchedules;
 import org.ftqueue.api.ScheduleInfo;
-import org.ftqueue.api.ScheduleInfo.Run;
-import org.ftqueue.api.Timetable;
 import org.ftqueue.internal.text.Durations;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.internal.wire.queue.ScheduleOps;
-import org.ftqueue.shell.command.queue.ItemColumns;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ReadingCommand;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.view.ScheduleView;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -41,40 +36,18 @@ final class ScheduleList extends ReadingCommand {
 
     /** Programs find only times in the column {@code next}, and the pause in a column of its own. */
     private static Table<ScheduleInfo> table(boolean forPeople) {
-        return new Table<ScheduleInfo>()
-                .column(Column.everywhere("name"), info -> info.definition().name())
-                .column(
+        Map<String, Function<ScheduleInfo, ?>> fields = ScheduleView.create().fields();
+        Function<ScheduleInfo, ?> next = Objects.requireNonNull(fields.get("next"));
+        return Table.ofView(fields)
+                .show(
+                        Column.everywhere("name"),
                         Column.everywhere("when").rank(1),
-                        info -> info.definition().timetable())
-                .column(Column.everywhere("queue"), info -> info.definition().queue())
-                .column(
+                        Column.everywhere("queue"),
                         Column.everywhere("next"),
-                        info -> forPeople && info.paused()
-                                ? Optional.of("paused")
-                                : next(info).stream().findFirst())
-                .column(Column.everywhere("last").rank(2), info -> info.last().map(run -> inZone(info, run.due())))
-                .column(Column.everywhere("result"), info -> info.last().map(ScheduleList::result))
-                .column(Column.onlyData("cron"), info -> cron(info).map(Timetable.Cron::expression))
-                .column(Column.onlyData("zone"), info -> cron(info).map(Timetable.Cron::zone))
-                .column(Column.onlyData("everyMillis"), ScheduleList::everyMillis)
-                .column(Column.onlyData("item"), info -> info.definition().item())
-                .column(Column.onlyData("creator"), info -> unlessEmpty(info.creator()))
-                .column(Column.onlyData("pushes"), ScheduleInfo::pushes)
-                .column(Column.onlyData("failures"), ScheduleInfo::failures)
-                .column(Column.onlyData("lastItemId"), info -> info.last().flatMap(Run::item))
-                .column(Column.onlyData("lastFailure"), info -> info.last().flatMap(run -> unlessEmpty(run.failure())))
-                .column(Column.onlyJson("nextTimes"), info -> new Cell.Names(next(info)))
-                .column(
-                        Column.onlyData("unique"),
-                        info -> options(info).unique().isPresent())
-                .column(
-                        Column.onlyData("ttlMillis"),
-                        info -> Optional.of(options(info).ttlMillis()).filter(millis -> millis > 0))
-                .column(Column.onlyData("group"), info -> options(info).group())
-                .column(
-                        Column.onlyData("attributes"),
-                        info -> ItemColumns.attributes(options(info).attributes()))
-                .column(Column.onlyData("paused"), ScheduleInfo::paused);
+                        Column.everywhere("last").rank(2),
+                        Column.everywhere("result"),
+                        Column.onlyJson("nextTimes"))
+                .value("next", info -> forPeople && info.paused() ? "paused" : next.apply(info));
     }
 
     @Override
@@ -118,41 +91,7 @@ final class ScheduleList extends ReadingCommand {
         return Fitting.cut(ShellWord.line(words), LONGEST_FLAGS);
     }
 
-    private static String result(Run run) {
-        return run.item().map(id -> "pushed " + id).orElse("failed");
-    }
-
     private static Optional<String> unlessEmpty(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
-    }
-
-    private static Optional<Timetable.Cron> cron(ScheduleInfo info) {
-        return info.definition().timetable() instanceof Timetable.Cron cron ? Optional.of(cron) : Optional.empty();
-    }
-
-    private static Optional<Long> everyMillis(ScheduleInfo info) {
-        return info.definition().timetable() instanceof Timetable.Every every
-                ? Optional.of(every.millis())
-                : Optional.empty();
-    }
-
-    private static List<String> next(ScheduleInfo info) {
-        return info.next().stream().map(time -> inZone(info, time)).toList();
-    }
-
-    private static String inZone(ScheduleInfo info, Instant time) {
-        return inZone(info.definition().timetable(), time.toEpochMilli());
-    }
-
-    /** Returns a time as in RFC 3339, with the offset of the timetable's zone; in UTC if this JDK does not know that zone. */
-    static String inZone(Timetable timetable, long millis) {
-        ZoneId zone;
-        try {
-            zone = timetable instanceof Timetable.Cron cron ? ZoneId.of(cron.zone()) : ZoneOffset.UTC;
-        } catch (DateTimeException unknown) {
-            zone = ZoneOffset.UTC;
-        }
-        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
-                Instant.ofEpochMilli(millis).atZone(zone));
     }
 }

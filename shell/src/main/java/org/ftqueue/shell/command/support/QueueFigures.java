@@ -16,6 +16,7 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.render.Table;
 
 /** How many queues there are and how large: never an item, and labels only if asked for. */
 final class QueueFigures {
@@ -44,26 +45,16 @@ final class QueueFigures {
     }
 
     static Result result(List<QueueSummary> queues, boolean labels, boolean more) {
-        List<Column> columns = List.of(
-                Column.onlyData("id"),
-                Column.onlyData("label"),
-                Column.onlyData("size"),
-                Column.onlyData("bytes"),
-                Column.onlyData("pushed"),
-                Column.onlyData("popped"));
-        List<List<Cell>> rows = queues.stream()
-                .map(queue -> Cell.row(
-                        queue.id(),
-                        labels ? queue.label() : Cell.ABSENT,
-                        queue.size(),
-                        queue.bytes(),
-                        queue.pushed(),
-                        queue.popped()))
-                .toList();
-        return Result.rows(
+        Table<QueueSummary> table = new Table<QueueSummary>()
+                .column(Column.onlyData("id"), QueueSummary::id)
+                .column(Column.onlyData("label"), queue -> labels ? queue.label() : Cell.ABSENT)
+                .column(Column.onlyData("size"), QueueSummary::size)
+                .column(Column.onlyData("bytes"), QueueSummary::bytes)
+                .column(Column.onlyData("pushed"), QueueSummary::pushed)
+                .column(Column.onlyData("popped"), QueueSummary::popped);
+        return table.of(
                 "queues",
-                columns,
-                rows,
+                queues,
                 Field.onlyData("count", queues.size()),
                 Field.onlyData("thereAreMore", more),
                 Field.onlyData(

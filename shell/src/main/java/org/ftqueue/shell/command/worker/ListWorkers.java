@@ -8,10 +8,10 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.view.WorkerView;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -26,20 +26,6 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Examples:", "  ftq worker list", "  ftq worker list jobs", "  ftq worker list -o json"})
 final class ListWorkers extends ReadingCommand implements DashedWords {
-    private static final Table<Row> TABLE = new Table<Row>()
-            .column(Column.everywhere("name"), row -> unlessEmpty(row.worker().name()))
-            .column(Column.everywhere("state"), row -> row.worker().state().word())
-            .column(Column.everywhere("running"), row -> row.worker().running())
-            .column(
-                    Column.everywhere("heardMillis").titled("heard"),
-                    row -> new Cell.Millis(row.worker().heardMillis()))
-            .column(Column.everywhere("queues"), row -> new Cell.Names(labels(row)))
-            .column(
-                    Column.everywhere("identity").rank(1),
-                    row -> unlessEmpty(row.worker().identity()))
-            .column(Column.everywhere("address"), row -> row.worker().address())
-            .column(Column.everywhere("node").rank(1), Row::node);
-
     @Parameters(
             arity = "0..1",
             paramLabel = "LABEL",
@@ -51,7 +37,7 @@ final class ListWorkers extends ReadingCommand implements DashedWords {
         Optional<Label> queue =
                 Invocation.checked(() -> Optional.ofNullable(label).map(Label::of));
         ClusterWorkers workers = ClusterWorkers.ask(shell, queue);
-        ExitCode code = shell.print(TABLE.of(
+        ExitCode code = shell.print(table().of(
                 "workers",
                 workers.rows(),
                 Field.onlyData("complete", workers.gaps().isEmpty())));
@@ -59,13 +45,17 @@ final class ListWorkers extends ReadingCommand implements DashedWords {
         return code;
     }
 
-    private static Optional<String> unlessEmpty(String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(text);
-    }
-
-    private static List<String> labels(Row row) {
-        return row.worker().queues().stream()
-                .map(queue -> queue.label().toString())
-                .toList();
+    private static Table<Row> table() {
+        Table<Row> table = new Table<>();
+        WorkerView.create().fields().forEach((name, value) -> table.column(Column.onlyData(name), value.compose(Row::worker)));
+        return table.column(Column.everywhere("node").rank(1), Row::node)
+                .show(
+                        Column.everywhere("name"),
+                        Column.everywhere("state"),
+                        Column.everywhere("running"),
+                        Column.everywhere("heardMillis").titled("heard"),
+                        Column.everywhere("queues"),
+                        Column.everywhere("identity").rank(1),
+                        Column.everywhere("address"));
     }
 }

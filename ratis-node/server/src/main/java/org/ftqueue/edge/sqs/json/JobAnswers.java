@@ -20,6 +20,8 @@ import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.internal.wire.queue.SqsOps;
 import org.ftqueue.records.JsonValues;
+import org.ftqueue.view.JobView;
+import org.ftqueue.view.ViewJson;
 
 /** Writes the answers of the JSON API. Each method throws a {@link JsonError} for an outcome that was not applied. Thread-safe. */
 public final class JobAnswers {
@@ -47,7 +49,7 @@ public final class JobAnswers {
     public static HttpResponse status(Outcome outcome) {
         QueuedItem job =
                 JobOps.STATUS.decodeReply(JsonError.unlessApplied(outcome, true).reply());
-        return answer(200, json -> new StatusJson(json).write(job));
+        return answer(200, json -> ViewJson.fields(json, JobView.create().of(job)));
     }
 
     /** Returns the JSON of {@code ftq queue cancel}. The caller has no session, and so no request id. */
