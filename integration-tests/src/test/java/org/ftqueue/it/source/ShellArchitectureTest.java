@@ -149,6 +149,29 @@ class ShellArchitectureTest {
                 .toList();
     }
 
+    /** {@code top} also needs the range of ids that a page covers. */
+    @Test
+    void oneClassPagesThroughQueues() {
+        assertThat(SHELL.stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(call -> call.getName().equals("lastId"))
+                        .filter(call -> call.getTargetOwner().getPackageName().equals("org.ftqueue.api"))
+                        .map(call -> call.getOriginOwner().getSimpleName()))
+                .containsOnly("QueuePages", "ListedQueues");
+    }
+
+    /** A command declares what it is, as a {@code ReadingCommand} or with a {@code Trait}. */
+    @Test
+    void scriptsAndCompletionAskNoCommandForItsName() {
+        assertThat(SHELL.stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(call ->
+                                call.getTargetOwner().getName().matches("picocli.CommandLine(.Model.CommandSpec)?"))
+                        .filter(call -> call.getName().matches("name|qualifiedName|getCommandName"))
+                        .map(call -> call.getOriginOwner().getPackageName()))
+                .doesNotContain(ROOT + "repl", ROOT + "interactive");
+    }
+
     @Test
     void everyPackageHasItsRow() {
         assertThat(SHELL.stream()

@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.SharedCluster;
+import org.ftqueue.shell.command.CommandGrammar;
 import org.ftqueue.shell.repl.LineParser;
 import org.ftqueue.shell.repl.LineSyntaxException;
 import org.ftqueue.shell.repl.Statement;
@@ -83,7 +84,7 @@ final class PageReader {
 
     private static List<String> wordsOf(String command) {
         try {
-            List<Statement> statements = LineParser.parse(command);
+            List<Statement> statements = LineParser.parse(command, new CommandGrammar());
             assertThat(statements).as(command).hasSize(1);
             return statements.get(0).words();
         } catch (LineSyntaxException e) {

@@ -17,6 +17,7 @@ import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.shell.command.CommandGrammar;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.repl.LineParser;
 import org.ftqueue.shell.repl.LineSyntaxException;
@@ -95,8 +96,9 @@ class PastedExamplesIT {
                         : "";
                 String line = example.replace("$(ftq qId 7)", id).replaceAll("\"\\$\\(.*| --yes", "");
                 // At the start of a line, a dash would mean that the command may fail.
-                List<String> words =
-                        new ArrayList<>(LineParser.parse("yes " + line).get(0).words());
+                List<String> words = new ArrayList<>(LineParser.parse("yes " + line, new CommandGrammar())
+                        .get(0)
+                        .words());
                 words.set(0, "--yes");
                 List<String> before = stateOfOthers(client);
                 ftq.run(words);

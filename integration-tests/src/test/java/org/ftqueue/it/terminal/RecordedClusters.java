@@ -28,6 +28,7 @@ import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
+import org.ftqueue.shell.command.CommandGrammar;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.repl.LineParser;
@@ -107,7 +108,7 @@ abstract class RecordedClusters {
     FtqCommand.Ended run(String directory, String line) {
         List<String> words =
                 new ArrayList<>(List.of("--dir", files.resolve(directory).toString(), "-o", "json"));
-        List<Statement> statements = Assertions.assertDoesNotThrow(() -> LineParser.parse(line));
+        List<Statement> statements = Assertions.assertDoesNotThrow(() -> LineParser.parse(line, new CommandGrammar()));
         // With -e, ftq builds the whole tree of commands, which takes longer than most of them.
         boolean single = statements.size() == 1 && !line.contains(" -o ") && !line.contains(" --dir ");
         words.addAll(single ? statements.get(0).words() : List.of("-e", line));

@@ -199,9 +199,9 @@ final class ConsoleJson {
         json.writeObjectFieldStart("others");
         json.writeNumberField("count", others.count());
         json.writeNumberField("size", others.ready());
-json.writeNumberField("leased", others.leased());
-json.writeNumberField("delayed", others.delayed());
-json.writeNumberField("dead", others.dead());
+        json.writeNumberField("leased", others.leased());
+        json.writeNumberField("delayed", others.delayed());
+        json.writeNumberField("dead", others.dead());
         json.writeNumberField("oldestReadyMillis", others.oldestReadyMillis());
         json.writeNumberField("waiting", others.waiting());
         json.writeNumberField("failureRatio", others.recent().failureRatio());

@@ -45,11 +45,12 @@ public final class JobView {
 
     /** Returns the value of the field {@code progress}. */
     public static Optional<Map<String, Object>> progress(QueuedItem job) {
-        return job.progress().map(progress -> new View<Progress>()
-                .field("done", Progress::done)
-                .field("total", Progress::total)
-                .field("text", Progress::text)
-                .of(progress));
+        return job.progress()
+                .map(progress -> new View<Progress>()
+                        .field("done", Progress::done)
+                        .field("total", Progress::total)
+                        .field("text", Progress::text)
+                        .of(progress));
     }
 
     private static View<Holder> holder() {
@@ -63,7 +64,9 @@ public final class JobView {
         return new View<Failure>()
                 .field("reason", Failure::reason)
                 .field("at", Failure::at)
-                .field("identity", failure -> failure.worker().map(Holder::identity).flatMap(View::unlessEmpty))
+                .field(
+                        "identity",
+                        failure -> failure.worker().map(Holder::identity).flatMap(View::unlessEmpty))
                 .field("worker", failure -> failure.worker().map(Holder::worker).flatMap(View::unlessEmpty))
                 .field("queue", Failure::queue)
                 .field("deliveries", Failure::deliveries);

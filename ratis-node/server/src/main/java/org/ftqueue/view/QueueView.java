@@ -40,7 +40,9 @@ public final class QueueView {
                 .field("pushed", queue -> queue.summary().pushed())
                 .field("popped", queue -> queue.summary().popped())
                 .field("maxDeliveries", queue -> queue.options().maxDeliveries())
-                .field("deadLetters", queue -> queue.options().deadLettersOf(queue.summary().label()))
+                .field(
+                        "deadLetters",
+                        queue -> queue.options().deadLettersOf(queue.summary().label()))
                 .include(QueueDetails::traffic, traffic())
                 .include(QueueDetails::settings, settings(level -> !level.isAbove(Level.FOURTH)))
                 .include(QueueDetails::outcomes, outcomes())
@@ -48,7 +50,11 @@ public final class QueueView {
                 .field("groups", QueueDetails::groups)
                 .field("cancelled", queue -> queue.outcomes().cancelled())
                 .include(Function.identity(), times())
-                .field("tasks", queue -> queue.traffic().jobs().tasks().stream().map(task::of).toList())
+                .field(
+                        "tasks",
+                        queue -> queue.traffic().jobs().tasks().stream()
+                                .map(task::of)
+                                .toList())
                 .field("unconverted", QueueDetails::unconverted)
                 .include(QueueDetails::settings, settings(level -> level.isAbove(Level.FIFTH)))
                 .field("heldGroups", QueueDetails::heldGroups)
@@ -92,7 +98,9 @@ public final class QueueView {
     public static View<QueueDetails> times() {
         View<QueueDetails> view = new View<>();
         for (String name : List.of("waitP50", "waitP95", "waitP99", "runP50", "runP95", "runP99", "drain")) {
-            view.field(name + "Millis", queue -> millis(queue.times().getOrDefault(name + "Millis", OptionalLong.empty())));
+            view.field(
+                    name + "Millis",
+                    queue -> millis(queue.times().getOrDefault(name + "Millis", OptionalLong.empty())));
         }
         return view;
     }

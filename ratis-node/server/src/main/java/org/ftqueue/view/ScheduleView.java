@@ -24,7 +24,10 @@ public final class ScheduleView {
                 .field("queue", info -> info.definition().queue())
                 .field("next", info -> next(info).stream().findFirst())
                 .field("last", info -> info.last().map(run -> inZone(info, run.due())))
-                .field("result", info -> info.last().map(run -> run.item().map(id -> "pushed " + id).orElse("failed")))
+                .field(
+                        "result",
+                        info -> info.last()
+                                .map(run -> run.item().map(id -> "pushed " + id).orElse("failed")))
                 .field("cron", info -> cron(info).map(Timetable.Cron::expression))
                 .field("zone", info -> cron(info).map(Timetable.Cron::zone))
                 .field("everyMillis", ScheduleView::everyMillis)

@@ -39,7 +39,8 @@ public final class View<T> {
     /** Adds an object that may be missing. */
     <P> View<T> object(String name, Function<T, Optional<P>> part, View<P> view) {
         fields.put(name, thing -> part.apply(thing).map(view::of));
-        view.fields.forEach((inner, value) -> flatFields.put(name + "." + inner, thing -> part.apply(thing).map(value)));
+        view.fields.forEach((inner, value) ->
+                flatFields.put(name + "." + inner, thing -> part.apply(thing).map(value)));
         return this;
     }
 

@@ -33,7 +33,10 @@ public final class ViewJson {
             value(json, present.orElseThrow());
         } else if (value instanceof OptionalLong present) {
             json.writeNumber(present.orElseThrow());
-        } else if (value instanceof Integer || value instanceof Long || value instanceof BigDecimal || value instanceof Boolean) {
+        } else if (value instanceof Integer
+                || value instanceof Long
+                || value instanceof BigDecimal
+                || value instanceof Boolean) {
             json.writeObject(value);
         } else if (value instanceof View.Millis millis) {
             json.writeNumber(millis.value());

@@ -13,7 +13,11 @@ public final class WorkerView {
                 .field("state", worker -> worker.state().word())
                 .field("running", ConnectedWorker::running)
                 .field("heardMillis", worker -> new View.Millis(worker.heardMillis()))
-                .field("queues", worker -> worker.queues().stream().map(ConnectedWorker.Queue::label).toList())
+                .field(
+                        "queues",
+                        worker -> worker.queues().stream()
+                                .map(ConnectedWorker.Queue::label)
+                                .toList())
                 .field("identity", worker -> View.unlessEmpty(worker.identity()))
                 .field("address", ConnectedWorker::address);
     }

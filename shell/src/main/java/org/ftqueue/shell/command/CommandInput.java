@@ -57,12 +57,12 @@ record CommandInput(FtqRoot root, List<String> expressions, Optional<Path> file,
         Function<Environment, LineRunner> lines = world -> FtqRoot.lines(shell.in(world), InputUse.PROMPT);
         Optional<Terminal> terminal = Terminals.open(environment);
         if (terminal.isEmpty()) {
-            new PlainShell(environment, () -> Prompt.look(shell).prompt(), lines).run(CommandTree.names());
+            new PlainShell(environment, () -> Prompt.look(shell).prompt(), lines).run(new CommandGrammar());
             return;
         }
         try (Terminal opened = terminal.get()) {
             CommandLine tree = FtqRoot.tree(environment);
-            new TerminalShell(opened, environment, tree, shell::cluster, Prompt.look(shell))
+            new TerminalShell(opened, environment, tree, new CommandGrammar(), shell::cluster, Prompt.look(shell))
                     .run(lines, words -> ReadingCommand.isIn(tree, words));
         }
     }

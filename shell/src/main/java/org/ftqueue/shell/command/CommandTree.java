@@ -5,9 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
@@ -52,6 +51,7 @@ import org.ftqueue.shell.command.work.WorkCommand;
 import org.ftqueue.shell.command.worker.WorkerCommands;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.NodeName;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
@@ -131,9 +131,6 @@ final class CommandTree {
             new TopLevel("version", VersionCommand.class),
             new TopLevel("help", HelpCommand.class));
 
-    /** Who asks for one of these may see every command. */
-    private static final Set<String> SHOWS_ALL = Set.of("-h", "--help", "help", "completion", "complete-words");
-
     private final CommandLine tree;
     private final Environment environment;
     private boolean whole;
@@ -156,7 +153,11 @@ final class CommandTree {
         if (whole) {
             return;
         }
-        if (!Collections.disjoint(SHOWS_ALL, words)) {
+        if (words.contains("-h")
+                || words.contains("--help")
+                || TOP_LEVEL.stream()
+                        .anyMatch(command -> Trait.SeesAllCommands.class.isAssignableFrom(command.type())
+                                && words.contains(command.name()))) {
             growWhole();
             return;
         }
@@ -241,7 +242,15 @@ final class CommandTree {
         return grown;
     }
 
-    private static String name(Class<?> command) {
+    /** Returns the class of the command below the root that has this name. */
+    static Optional<Class<?>> topLevel(String name) {
+        return TOP_LEVEL.stream()
+                .filter(command -> command.name().equals(name))
+                .findFirst()
+                .map(TopLevel::type);
+    }
+
+    static String name(Class<?> command) {
         return command.getAnnotation(Command.class).name();
     }
 

@@ -14,6 +14,7 @@ import org.ftqueue.shell.command.test.CapturedOutput;
 import org.ftqueue.shell.command.test.Expectation;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.render.ErrorLines;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "  expect 0 --field leased -- queue show jobs",
             "  expect --within 30s --match '^healthy' -- cluster health"
         })
-final class ExpectCommand extends NestingCommand {
+final class ExpectCommand extends NestingCommand implements Trait.RunsCommand {
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(100);
     private static final int MAX_OUTPUT_BYTES = 8 << 20;
     private static final int MAX_ERROR_BYTES = 8 << 10;

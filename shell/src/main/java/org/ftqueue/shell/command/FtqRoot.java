@@ -325,7 +325,9 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             return failed(CommandInput.withoutScript(), report);
         }
         Object command = last.commandSpec().userObject();
-        if (readsOnly && command instanceof ShellCommand && !(command instanceof ReadingCommand reading && reading.onlyReads())) {
+        if (readsOnly
+                && command instanceof ShellCommand
+                && !(command instanceof ReadingCommand reading && reading.onlyReads())) {
             return failed(
                     Failure.usage("--within repeats only commands that change nothing, and this '"
                             + last.commandSpec().qualifiedName().substring("ftq ".length())

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Nearest;
 import org.ftqueue.shell.invocation.ReadingCommand;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Spec;
         name = "help",
         description = "Show what a command does, with examples.",
         footer = {"", "Examples:", "  ftq help", "  ftq help queue pop"})
-final class HelpCommand extends ReadingCommand {
+final class HelpCommand extends ReadingCommand implements Trait.SeesAllCommands, Trait.TakesCommandName {
     private static final Set<String> LEAVE = Set.of("quit", "exit");
 
     @Spec

@@ -1,8 +1,9 @@
 package org.ftqueue.shell.command;
 
 import java.util.List;
-import java.util.Set;
+import org.ftqueue.shell.environment.Trait;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The options in the help of a command: its own with what they do, and those that every command takes. */
@@ -12,8 +13,6 @@ final class HelpOptions {
 
     /** Processes and certificates on this machine are found by their directory alone. */
     private static final String OF_LOCAL_COMMANDS = "  --dir DIR, -o FORMAT, --yes, --deadline DURATION";
-
-    private static final Set<String> LOCAL_COMMANDS = Set.of("local", "cert");
 
     private HelpOptions() {}
 
@@ -29,13 +28,12 @@ final class HelpOptions {
 
     /** Told in full by the help of the root, where there is room to read them. */
     private static String others(Help help) {
-        String name = help.commandSpec().qualifiedName();
-        if (name.equals("ftq init")) {
+        CommandSpec command = help.commandSpec();
+        if (command.userObject() instanceof Trait.NeedsNoCluster) {
             return String.format("%nGlobal options (see 'ftq --help'):%n  -o FORMAT%n");
         }
-        boolean local = name.equals("ftq node install")
-                || (help.commandSpec().parent() != null
-                        && LOCAL_COMMANDS.contains(help.commandSpec().parent().name()));
+        boolean local = command.userObject() instanceof Trait.OnThisMachine
+                || (command.parent() != null && command.parent().userObject() instanceof Trait.OnThisMachine);
         return String.format(
                 "%nGlobal options (see 'ftq --help'):%n%s%n", local ? OF_LOCAL_COMMANDS : OF_EVERY_COMMAND);
     }

@@ -62,7 +62,7 @@ record ScriptContext(boolean keepGoing, boolean echo, BatchReader.Mode mode, Lis
         LineRunner runner = caller.script(environment.withOutput(environment.out(), err), use, this);
         return new BatchReader(
                 runner,
-                CommandTree.names(),
+                new CommandGrammar(),
                 new BatchReader.Rules(
                         keepGoing || isCheck(),
                         echo,

@@ -3,6 +3,7 @@ package org.ftqueue.shell.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Examples:", "  source setup.ftq", "  source setup.ftq --from-line 12"})
 @SuppressWarnings("NullAway.Init") // Picocli sets the fields.
-final class SourceCommand extends NestingCommand {
+final class SourceCommand extends NestingCommand implements Trait.RunsScript {
     @Parameters(paramLabel = "FILE", description = "The script, relative to the working directory.")
     private Path file;
 

@@ -5,6 +5,7 @@ import java.util.List;
 import org.ftqueue.internal.text.Durations;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
 import org.ftqueue.shell.repl.LineRunner;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  ftq watch 500ms queue list 'job*'",
             "  ftq watch --count 10 1s queue size jobs > sizes.txt"
         })
-final class WatchCommand extends NestingCommand {
+final class WatchCommand extends NestingCommand implements Trait.RunsCommand {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration SHORTEST = Duration.ofMillis(100);
     /** Cursor to the corner, then nothing below it. */

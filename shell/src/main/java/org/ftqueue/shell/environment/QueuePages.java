@@ -28,7 +28,8 @@ public final class QueuePages {
         QueuePages pages = new QueuePages(glob);
         while (pages.hasMore()) {
             Outcome.Applied answer = read.apply(new Query.DescribeAll(pages.query()));
-            pages.advance(ManagementOps.DESCRIBE_ALL.decodeReply(answer.reply())).forEach(each);
+            pages.advance(ManagementOps.DESCRIBE_ALL.decodeReply(answer.reply()))
+                    .forEach(each);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.shell.environment.Trait;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,7 +50,9 @@ final class Completions {
 
     private Stream<Suggestion> ofCommand(List<String> words, String word) {
         Place place = Place.after(root, words);
-        if (place.onlyPositionals() && place.command().name().equals("expect")) {
+        if (place.onlyPositionals()
+                && place.command().userObject() instanceof Trait.RunsCommand
+                && !place.command().parser().stopAtPositional()) {
             return ofCommand(words.subList(words.indexOf("--") + 1, words.size()), word);
         }
         if (place.wanting().isPresent()) {
@@ -62,10 +65,10 @@ final class Completions {
         if (word.startsWith("-") && !place.onlyPositionals()) {
             return options(place, word);
         }
-        if (place.onlyPositionals() && command.name().equals("work")) {
+        if (place.onlyPositionals() && command.userObject() instanceof Trait.RunsProgram) {
             return PathWords.of(word, PathWords.Wanted.FILES);
         }
-        if (command.name().equals("help")) {
+        if (command.userObject() instanceof Trait.TakesCommandName) {
             return subcommands(Place.after(root, place.positionals()).command());
         }
         if (!command.subcommands().isEmpty()) {
@@ -82,7 +85,7 @@ final class Completions {
     }
 
     private Stream<Suggestion> valuesOf(Place place, ArgSpec argument, String word) {
-        if (isGroup(place.command(), argument)) {
+        if (isGroup(argument)) {
             return place.queue().stream().flatMap(queue -> items.groups(queue).stream());
         }
         return switch (argument.paramLabel()) {
@@ -92,21 +95,17 @@ final class Completions {
         };
     }
 
-    private static boolean isGroup(CommandSpec command, ArgSpec argument) {
-        return argument instanceof OptionSpec option
-                ? option.longestName().equals("--group") && option.paramLabel().equals("KEY")
-                : argument.paramLabel().equals("KEY") && command.parent().name().equals("group");
+    private static boolean isGroup(ArgSpec argument) {
+        return argument.paramLabel().equals("KEY")
+                && (!(argument instanceof OptionSpec option)
+                        || option.longestName().equals("--group"));
     }
 
     /** Offers the items that the command can change, except those that are named already. */
     private Stream<Suggestion> itemIds(Place place, QueueRef queue) {
-        List<ItemState> states = switch (place.command().name()) {
-            case "retry" -> List.of(ItemState.DEAD, ItemState.DELAYED);
-            case "cancel" -> List.of(ItemState.LEASED, ItemState.READY, ItemState.DELAYED);
-            case "status" ->
-                List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD, ItemState.DONE);
-            default -> List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD);
-        };
+        List<ItemState> states = place.command().userObject() instanceof Trait.TakesJobs command
+                ? command.jobStates()
+                : List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD);
         List<Suggestion> ids = items.ids(queue, states);
         // The dead letters are the ready items of a dead-letter queue.
         if (ids.isEmpty()

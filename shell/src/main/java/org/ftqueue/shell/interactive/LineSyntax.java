@@ -3,6 +3,7 @@ package org.ftqueue.shell.interactive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.ftqueue.shell.repl.Grammar;
 import org.ftqueue.shell.repl.LineParser;
 import org.ftqueue.shell.repl.LineSyntaxException;
 import org.ftqueue.shell.repl.UnfinishedStatement;
@@ -12,6 +13,11 @@ import org.jline.reader.Parser;
 
 /** The syntax of scripts, for the line editor: when a line goes on below, and which word the cursor is in. */
 final class LineSyntax implements Parser {
+    private final Grammar grammar;
+
+    LineSyntax(Grammar grammar) {
+        this.grammar = grammar;
+    }
 
     @Override
     public CompletingParsedLine parse(String line, int cursor, ParseContext context) {
@@ -22,9 +28,9 @@ final class LineSyntax implements Parser {
     }
 
     /** Other mistakes are told when the line runs, as in a script. */
-    private static void goOnIfUnfinished(String line) {
+    private void goOnIfUnfinished(String line) {
         try {
-            LineParser.parse(line);
+            LineParser.parse(line, grammar);
         } catch (LineSyntaxException e) {
             if (e.isUnfinished()) {
                 throw new EOFError(-1, line.length(), e.getMessage());

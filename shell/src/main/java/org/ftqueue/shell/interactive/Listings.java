@@ -51,7 +51,8 @@ final class Listings {
         while (pages.hasMore()) {
             Future<Answer> answer = client.staleRead(pages.query());
             pages.advance(Replies.page(applied(answer, Math.max(0, deadlineNanos - System.nanoTime()))))
-                    .forEach(queue -> seen.accept(new ClusterSnapshot.Queue(queue.id(), queue.label().toString())));
+                    .forEach(queue -> seen.accept(
+                            new ClusterSnapshot.Queue(queue.id(), queue.label().toString())));
         }
     }
 

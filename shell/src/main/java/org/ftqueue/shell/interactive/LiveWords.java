@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.ftqueue.shell.environment.NodeName;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.render.Format;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -29,7 +30,7 @@ record LiveWords(Supplier<ClusterSnapshot> glance) {
                         : labels();
             case "NAME" -> users();
             case "FROM" -> labels();
-            case "TO" -> argument.command().parent().name().equals("queue") ? labels() : users();
+            case "TO" -> argument.command().userObject() instanceof Trait.TakesMessage ? users() : labels();
             case "ID" -> ids();
             case "N" -> isId(argument) ? ids() : Stream.empty();
             // A file does not know who leads.

@@ -3,13 +3,13 @@ package org.ftqueue.shell.interactive;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.InterruptibleLines;
 import org.ftqueue.shell.environment.Questions;
+import org.ftqueue.shell.repl.Grammar;
 import org.ftqueue.shell.repl.LineRunner;
 import org.ftqueue.shell.repl.LineSource;
 import org.ftqueue.shell.repl.PromptLoop;
@@ -35,10 +35,10 @@ public final class PlainShell {
         this.commands = PromptCommands.cancellable(environment, lines);
     }
 
-    /** Runs lines until the person leaves. {@code names} are the words that a command can begin with. */
-    public void run(Collection<String> names) throws IOException {
+    /** Runs lines until the person leaves. */
+    public void run(Grammar grammar) throws IOException {
         LineSource source = PromptLoop.plain(this::nextPrompt, environment.lines(), environment.out());
-        PromptLoop loop = new PromptLoop(commands, names, source, environment.err());
+        PromptLoop loop = new PromptLoop(commands, grammar, source, environment.err());
         if (!environment.terminal().interactive()) {
             // Ctrl-C also ends the reader of a pipe, so it must end the shell.
             loop.run();

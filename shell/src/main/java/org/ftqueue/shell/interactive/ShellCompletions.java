@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.ftqueue.shell.environment.Trait;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -43,7 +44,7 @@ public final class ShellCompletions {
             command = subcommands.getOrDefault(word, command);
         }
         if (before.contains("--")) {
-            return command.getCommandName().equals("work");
+            return command.getCommandSpec().userObject() instanceof Trait.RunsProgram;
         }
         OptionSpec last = command.getCommandSpec().optionsMap().get(before.get(before.size() - 1));
         return last != null && FILES.contains(last.paramLabel());

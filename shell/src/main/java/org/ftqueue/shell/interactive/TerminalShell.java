@@ -3,13 +3,13 @@ package org.ftqueue.shell.interactive;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.render.Visible;
+import org.ftqueue.shell.repl.Grammar;
 import org.ftqueue.shell.repl.LineRunner;
 import org.ftqueue.shell.repl.LineSource;
 import org.ftqueue.shell.repl.PromptLoop;
@@ -39,7 +39,7 @@ public final class TerminalShell {
     private final Terminal terminal;
     private final Environment environment;
     private final Completions completions;
-    private final Set<String> commands;
+    private final Grammar grammar;
     private final boolean colour;
     private final LiveGlance live;
     private final LineReaderImpl reader;
@@ -54,11 +54,12 @@ public final class TerminalShell {
             Terminal terminal,
             Environment environment,
             CommandLine tree,
+            Grammar grammar,
             Supplier<ClusterChoice> cluster,
             ClusterSnapshot first) {
         this.terminal = terminal;
         this.environment = environment;
-        this.commands = tree.getSubcommands().keySet();
+        this.grammar = grammar;
         this.colour = Terminals.colour(environment);
         this.live = new LiveGlance(cluster, first, this::redraw);
         this.completions = new Completions(tree, live::latest, ItemLookup.in(cluster));
@@ -67,7 +68,7 @@ public final class TerminalShell {
 
     private LineReaderImpl reader() {
         LineOnTerminal built = LineOnTerminal.of(terminal, colour);
-        built.setParser(new LineSyntax());
+        built.setParser(new LineSyntax(grammar));
         built.setCompleter((line, typed, candidates) -> complete(typed, candidates));
         built.setHistory(new KeptHistory());
         // ! and % are ordinary characters of items.
@@ -115,7 +116,7 @@ public final class TerminalShell {
                                 live.lookSoon();
                                 return code;
                             },
-                            commands,
+                            grammar,
                             source,
                             environment.err())
                     .run();

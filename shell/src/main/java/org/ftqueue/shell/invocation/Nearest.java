@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ftqueue.shell.environment.Trait;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -18,25 +19,8 @@ public final class Nearest {
     private static final int LETTERS_A_MISTAKE = 3;
     private static final int SHORTEST_BEGINNING = 2;
 
-    /** The commands and options that remove or settle jobs, or destroy something else. No mistyped word is taken for one. */
-    private static final Set<String> REMOVING = Set.of(
-            "pop",
-            "qPop",
-            "ack",
-            "release",
-            "reject",
-            "cancel",
-            "delete",
-            "purge",
-            "destroy",
-            "qDestroy",
-            "skip-lost",
-            "remove",
-            "--delete",
-            "--prune",
-            "--drop",
-            "--drop-expired",
-            "--force");
+    /** The options that delete something. No mistyped word is taken for one. */
+    private static final Set<String> REMOVING = Set.of("--delete", "--prune", "--drop", "--drop-expired", "--force");
 
     /** What is no command, but something that people want in a shell. */
     private static final Map<String, String> OF_SHELLS = Map.of(
@@ -84,8 +68,7 @@ public final class Nearest {
     }
 
     private static List<String> meant(CommandLine parent, String word) {
-        List<String> alike =
-                nearest(word, guessable(word, parent.getSubcommands().keySet()));
+        List<String> alike = nearest(word, guessable(word, parent));
         if (!alike.isEmpty() && distance(word, alike.get(0)) == 0) {
             return alike;
         }
@@ -100,7 +83,7 @@ public final class Nearest {
                 .toList()
                 .forEach(meant::add);
         if (meant.isEmpty() && word.length() >= SHORTEST_BEGINNING) {
-            guessable(word, parent.getSubcommands().keySet()).stream()
+            guessable(word, parent).stream()
                     .filter(name -> name.startsWith(word.toLowerCase(Locale.ROOT)))
                     .forEach(meant::add);
         }
@@ -117,6 +100,14 @@ public final class Nearest {
         return Optional.ofNullable(OTHER_COMMANDS.get(command.getCommandSpec().qualifiedName() + " " + option))
                 .or(() -> UsualOptions.hint(option, names))
                 .or(() -> question(nearest(option, guessable(option, names))));
+    }
+
+    private static List<String> guessable(String word, CommandLine parent) {
+        return parent.getSubcommands().entrySet().stream()
+                .filter(each -> !(each.getValue().getCommand() instanceof Trait.Removes)
+                        || each.getKey().equalsIgnoreCase(word))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static List<String> guessable(String word, Collection<String> names) {

@@ -3,7 +3,6 @@ package org.ftqueue.shell.repl;
 import java.io.BufferedReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +49,7 @@ public final class BatchReader {
     }
 
     private final LineRunner runner;
-    private final Collection<String> names;
+    private final Grammar grammar;
     private final Rules rules;
     private final PrintStream out;
     private final ScriptErrors err;
@@ -61,12 +60,11 @@ public final class BatchReader {
     /**
      * Creates a reader for one script.
      *
-     * @param names the words that a command can begin with
      * @param err where the commands of {@code runner} print their messages too
      */
-    public BatchReader(LineRunner runner, Collection<String> names, Rules rules, PrintStream out, ScriptErrors err) {
+    public BatchReader(LineRunner runner, Grammar grammar, Rules rules, PrintStream out, ScriptErrors err) {
         this.runner = runner;
-        this.names = names;
+        this.grammar = grammar;
         this.rules = rules;
         this.out = out;
         this.err = err;
@@ -88,10 +86,10 @@ public final class BatchReader {
     }
 
     private int runAll(String source, Iterable<String> lines, boolean isFile) {
-        ScriptLines script = new ScriptLines(lines.iterator(), isFile);
+        ScriptLines script = new ScriptLines(lines.iterator(), isFile, grammar);
         try {
             while (script.hasNext()) {
-                Misreading.requireCommands(script.next().statements(), names);
+                Misreading.requireCommands(script.next().statements(), grammar);
             }
         } catch (LineSyntaxException e) {
             return syntaxError(source, script.number(), e);
@@ -109,7 +107,7 @@ public final class BatchReader {
     }
 
     private int run(String source, Iterator<String> lines, boolean isFile) {
-        ScriptLines script = new ScriptLines(lines, isFile);
+        ScriptLines script = new ScriptLines(lines, isFile, grammar);
         // A temporary cluster ends with the script, so the script cannot be continued.
         BooleanSupplier resumable =
                 () -> isFile && rules.mode() != Mode.TEST && !rules.temporary().getAsBoolean();
@@ -117,7 +115,7 @@ public final class BatchReader {
             long last = 0;
             while (script.hasNext()) {
                 ScriptLines.Line line = script.next();
-                Misreading.requireCommands(line.statements(), names);
+                Misreading.requireCommands(line.statements(), grammar);
                 last = line.last();
                 if (line.first() < rules.fromLine()) {
                     skip(source, line);
@@ -144,7 +142,8 @@ public final class BatchReader {
                     + " would skip the start of a temporary cluster in line " + line.first() + " of " + source
                     + ", and send the rest to another cluster; run the whole script");
         }
-        if (!rules.namesCluster() && line.statements().stream().anyMatch(ClusterStatement.USE::isIn)) {
+        if (!rules.namesCluster()
+                && line.statements().stream().anyMatch(each -> ClusterStatement.USE.isIn(each, grammar))) {
             throw Failure.usage("--from-line " + rules.fromLine() + " would skip 'use' in line " + line.first() + " of "
                     + source + ", and send the rest to another cluster; name the cluster with --context");
         }
@@ -202,12 +201,12 @@ public final class BatchReader {
 
     /** Returns whether this statement, which is skipped or has failed, should have given the shell its temporary cluster. */
     private boolean leavesNoTemporaryCluster(Statement statement) {
-        return !rules.temporary().getAsBoolean() && ClusterStatement.TEMPORARY_START.isIn(statement);
+        return !rules.temporary().getAsBoolean() && ClusterStatement.TEMPORARY_START.isIn(statement, grammar);
     }
 
     /** A {@code -} in front says that the script expects the failure. */
-    private static boolean isFailedChoice(Statement failed) {
-        return !failed.ignoreFailure() && failed.words().get(0).equals("use") && ClusterStatement.USE.isIn(failed);
+    private boolean isFailedChoice(Statement failed) {
+        return !failed.ignoreFailure() && ClusterStatement.USE.is(failed.words(), grammar);
     }
 
     /** Whoever read the answers has gone, and with them the reason to go on. */

@@ -9,46 +9,60 @@ import java.util.List;
 import java.util.Set;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 
 /**
  * The statements that decide the cluster of the following ones. If one is skipped or fails, the rest of the script would go to another
- * cluster. They are recognised by their words, since the statement may have a mistake that keeps it from being parsed.
+ * cluster. The {@link Grammar} finds them, since the statement may have a mistake that keeps it from being parsed.
  */
 enum ClusterStatement {
     TEMPORARY_START,
     USE;
 
     /** Returns whether the statement is of this kind, or includes a file that has one. Reads those files. */
-    boolean isIn(Statement statement) {
-        return isIn(statement.words(), new HashSet<>());
+    boolean isIn(Statement statement, Grammar grammar) {
+        return isIn(statement.words(), grammar, new HashSet<>());
     }
 
-    private boolean isIn(List<String> words, Set<Path> seen) {
-        if (words.get(0).equals("source")) {
-            return words.stream().skip(1).anyMatch(word -> isInFile(word, seen));
-        }
+    private boolean isIn(List<String> words, Grammar grammar, Set<Path> seen) {
+        return is(words, grammar)
+                || arguments(words, grammar, Trait.RunsScript.class).stream()
+                        .anyMatch(word -> isInFile(word, grammar, seen));
+    }
+
+    /** Returns whether the statement itself is of this kind. */
+    boolean is(List<String> words, Grammar grammar) {
         return switch (this) {
             case TEMPORARY_START ->
-                !words.get(0).equals("echo")
-                        && words.containsAll(List.of("local", "start"))
-                        && words.stream().anyMatch(word -> word.startsWith("--temporary"));
-            case USE ->
-                words.get(0).equals("use")
-                        && words.size() > 1
-                        && words.stream().noneMatch(word -> word.startsWith("--forget"));
+                arguments(words, grammar, Trait.StartsTemporary.class).stream()
+                        .anyMatch(word -> word.startsWith("--temporary"));
+            case USE -> {
+                List<String> arguments = arguments(words, grammar, Trait.ChoosesCluster.class);
+                yield !arguments.isEmpty() && arguments.stream().noneMatch(word -> word.startsWith("--forget"));
+            }
         };
     }
 
-    private boolean isInFile(String name, Set<Path> seen) {
+    /** Returns the words after the command that has this trait; none if the statement has no such command. */
+    private static List<String> arguments(List<String> words, Grammar grammar, Class<?> trait) {
+        return grammar.commands(words).stream()
+                .filter(command -> command.is(trait))
+                .findFirst()
+                .map(command -> words.subList(command.end(), words.size()))
+                .orElse(List.of());
+    }
+
+    private boolean isInFile(String name, Grammar grammar, Set<Path> seen) {
         try {
             Path file = HomePath.of(name, System.getenv());
             if (!Files.isRegularFile(file) || !seen.add(file.toRealPath())) {
                 return false;
             }
-            ScriptLines lines = new ScriptLines(ScriptFile.read(file).iterator(), true);
+            ScriptLines lines = new ScriptLines(ScriptFile.read(file).iterator(), true, grammar);
             while (lines.hasNext()) {
                 try {
-                    if (lines.next().statements().stream().anyMatch(statement -> isIn(statement.words(), seen))) {
+                    if (lines.next().statements().stream()
+                            .anyMatch(statement -> isIn(statement.words(), grammar, seen))) {
                         return true;
                     }
                 } catch (LineSyntaxException wrong) {

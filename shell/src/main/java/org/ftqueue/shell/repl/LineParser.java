@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a line into statements and words. {@code ;} and a line feed separate statements, {@code #} at the start of a
@@ -34,29 +35,30 @@ public final class LineParser {
     private int wordStart;
     private int wordsInLine;
 
-    /** Whether only the words are wanted, of a line that is still being typed. */
-    private boolean lenient;
+    /** Null if no {@link Misreading} is looked for, as in a line that is still being typed. */
+    private final @Nullable Grammar grammar;
 
-    private LineParser(StringBuilder line, Iterator<String> following) {
+    private LineParser(StringBuilder line, Iterator<String> following, @Nullable Grammar grammar) {
         this.line = line;
         this.following = following;
+        this.grammar = grammar;
     }
 
-    public static List<Statement> parse(String line) throws LineSyntaxException {
-        return parse(new StringBuilder(line), Collections.emptyIterator());
+    public static List<Statement> parse(String line, Grammar grammar) throws LineSyntaxException {
+        return parse(new StringBuilder(line), Collections.emptyIterator(), grammar);
     }
 
     /** Parses a line, and appends following lines to it while a quote is open or a backslash ends it. */
-    static List<Statement> parse(StringBuilder line, Iterator<String> following) throws LineSyntaxException {
-        LineParser parser = new LineParser(line, following);
+    static List<Statement> parse(StringBuilder line, Iterator<String> following, Grammar grammar)
+            throws LineSyntaxException {
+        LineParser parser = new LineParser(line, following, grammar);
         parser.run();
         return parser.statements;
     }
 
     /** Reads only up to the end of what has been typed, where a quote may still be open. */
     public static UnfinishedStatement unfinished(String typed) {
-        LineParser parser = new LineParser(new StringBuilder(typed), Collections.emptyIterator());
-        parser.lenient = true;
+        LineParser parser = new LineParser(new StringBuilder(typed), Collections.emptyIterator(), null);
         try {
             parser.readWords();
         } catch (LineSyntaxException open) {
@@ -187,10 +189,10 @@ public final class LineParser {
                 text.append(c);
             }
         }
-        if (apostrophe) {
+        if (apostrophe && grammar != null) {
             Misreading.Word rest = new Misreading.Word(text.toString(), wordStart, at, dropped);
             typed.add(rest);
-            throw new LineSyntaxException(open + "; " + new Misreading(line, typed, at).remedy(rest));
+            throw new LineSyntaxException(open + "; " + new Misreading(grammar, line, typed, at).remedy(rest));
         }
         throw LineSyntaxException.unfinished(open);
     }
@@ -265,7 +267,8 @@ public final class LineParser {
             throw new LineSyntaxException(
                     "a line has at most " + MOST_STATEMENTS + " commands; write one on each line");
         }
-        Optional<String> mistake = lenient ? Optional.empty() : new Misreading(line, typed, end).find();
+        Optional<String> mistake =
+                grammar == null ? Optional.empty() : new Misreading(grammar, line, typed, end).find();
         if (mistake.isPresent()) {
             throw new LineSyntaxException(mistake.get());
         }

@@ -1,14 +1,14 @@
 package org.ftqueue.shell.repl;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.internal.tls.Secrets;
+import org.ftqueue.shell.environment.Trait;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Finds where the syntax would read a statement otherwise than its author probably meant, and shows how to write either
@@ -18,9 +18,8 @@ import org.ftqueue.internal.tls.Secrets;
  * @param words the words of the statement, at least one
  * @param end the index after the statement and its comment
  */
-record Misreading(CharSequence line, List<Word> words, int end) {
+record Misreading(Grammar grammar, CharSequence line, List<Word> words, int end) {
     private static final int LONGEST_EXAMPLE = 200;
-    private static final Set<String> FLAGS = Set.of("-y", "--yes", "--debug");
 
     /** Matches the beginning of a word. A word such as {@code <b>bold</b>} is markup. */
     private static final Pattern OPERATOR = Pattern.compile("&&|&$|\\|\\|?|[12&]?>>?|<<?+(?![^>]*+>)|\\$\\(|`");
@@ -39,12 +38,16 @@ record Misreading(CharSequence line, List<Word> words, int end) {
 
     /** Returns the cause and the remedy of the first likely mistake. The items of a push after {@code --} have none. */
     Optional<String> find() {
-        List<String> texts = words.stream().map(Word::text).toList();
-        int push = texts.indexOf("push");
+        List<String> texts = texts();
+        int push = grammar.commands(texts).stream()
+                .filter(command -> command.is(Trait.TakesItems.class))
+                .mapToInt(Grammar.Named::end)
+                .findFirst()
+                .orElse(-1);
         int dashes = push < 0 ? -1 : texts.subList(push, texts.size()).indexOf("--");
         if (dashes >= 0 && push + dashes < words.size() - 1) {
             Word last = words.get(push + dashes);
-            return new Misreading(line, words.subList(0, push + dashes + 1), last.end()).find();
+            return new Misreading(grammar, line, words.subList(0, push + dashes + 1), last.end()).find();
         }
         List<Word> message = message();
         return dropped().or(() -> comment(message)).or(() -> operator(message)).or(() -> innerQuotes(message));
@@ -52,15 +55,13 @@ record Misreading(CharSequence line, List<Word> words, int end) {
 
     /**
      * Refuses statements of which a later one is no command. The first half of a text must not be stored before its second half fails.
-     *
-     * @param commands the words that a command can begin with
      */
-    static void requireCommands(List<Statement> statements, Collection<String> commands) throws LineSyntaxException {
+    static void requireCommands(List<Statement> statements, Grammar grammar) throws LineSyntaxException {
         for (Statement statement : statements.subList(Math.min(1, statements.size()), statements.size())) {
             String word = statement.words().get(0);
             if (!statement.leaves()
                     && !statement.ignoreFailure()
-                    && !commands.contains(word)
+                    && !grammar.isCommand(word)
                     && !word.startsWith("-")
                     && !OpCodeLine.beginsAt(word, 0)) {
                 throw new LineSyntaxException(quoted(word)
@@ -151,27 +152,41 @@ record Misreading(CharSequence line, List<Word> words, int end) {
         return character(index) + " would be removed, as in a shell; if that is meant, leave it out; " + remedy(word);
     }
 
-    /** Returns the words that {@code chat send} joins to a message; none for another command. */
+    /** Returns the words that the command joins to a message; none if it takes no message. */
     private List<Word> message() {
+        Grammar.Named command = grammar.commands(texts()).stream()
+                .findFirst()
+                .filter(first -> first.is(Trait.TakesMessage.class))
+                .orElse(null);
+        if (command == null) {
+            return List.of();
+        }
         List<Word> arguments = new ArrayList<>();
         boolean options = true;
-        boolean isValue = false;
-        for (Word word : words) {
-            String text = word.text();
-            if (isValue) {
-                isValue = false;
-            } else if (options && text.equals("--")) {
+        int at = command.end();
+        while (at < words.size()) {
+            Word word = words.get(at++);
+            String[] parts = word.text().split("=", 2);
+            Optional<OptionSpec> option =
+                    options && word.text().startsWith("-") ? grammar.option(command, parts[0]) : Optional.empty();
+            if (option.isPresent()) {
+                at += parts.length == 1 ? option.get().arity().min() : 0;
+            } else if (options && word.text().equals("--")) {
                 options = false;
-            } else if (options && (text.startsWith("--") || text.equals("-o") || FLAGS.contains(text))) {
-                isValue = !FLAGS.contains(text) && !text.contains("=");
-            } else if (!arguments.isEmpty() || !List.of("-", "ftq", "-ftq").contains(text)) {
+            } else {
                 arguments.add(word);
             }
         }
-        boolean sends = arguments.size() > 3
-                && List.of("chat", "-chat").contains(arguments.get(0).text())
-                && arguments.get(1).text().equals("send");
-        return sends ? arguments.subList(3, arguments.size()) : List.of();
+        return arguments.stream().skip(1).toList();
+    }
+
+    /** Returns the words without the dash that ignores a failure. */
+    private List<String> texts() {
+        List<String> texts = new ArrayList<>(words.stream().map(Word::text).toList());
+        if (texts.get(0).startsWith("-")) {
+            texts.set(0, texts.get(0).substring(1));
+        }
+        return texts;
     }
 
     private String write(int from, int to) {

@@ -3,7 +3,6 @@ package org.ftqueue.shell.repl;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,13 +14,12 @@ import org.ftqueue.text.TextException;
 /** Reads lines from a person: a prompt, a line, its answer. A failure is told by its command and ends nothing. */
 public final class PromptLoop {
     private final LineRunner runner;
-    private final Collection<String> commands;
+    private final Grammar grammar;
     private final LineSource source;
     private final ErrorLines errors;
 
-    /** @param commands the words that a command can begin with */
-    public PromptLoop(LineRunner runner, Collection<String> commands, LineSource source, PrintStream err) {
-        this.commands = commands;
+    public PromptLoop(LineRunner runner, Grammar grammar, LineSource source, PrintStream err) {
+        this.grammar = grammar;
         this.runner = runner;
         this.source = source;
         this.errors = new ErrorLines(err);
@@ -65,8 +63,8 @@ public final class PromptLoop {
         List<Statement> statements;
         try {
             LineSource.requireText(line);
-            statements = typed.parse();
-            Misreading.requireCommands(statements, commands);
+            statements = typed.parse(grammar);
+            Misreading.requireCommands(statements, grammar);
         } catch (LineSyntaxException | Failure e) {
             errors.failure(e.getMessage());
             if (typed.count() > 1) {

@@ -16,11 +16,13 @@ final class ScriptLines {
 
     private final Iterator<String> lines;
     private final boolean joins;
+    private final Grammar grammar;
     private long first;
     private long last;
 
     /** Reads from {@code lines}. Unless it {@code joins} them, each must be complete. */
-    ScriptLines(Iterator<String> lines, boolean joins) {
+    ScriptLines(Iterator<String> lines, boolean joins, Grammar grammar) {
+        this.grammar = grammar;
         this.lines = lines;
         this.joins = joins;
     }
@@ -33,7 +35,7 @@ final class ScriptLines {
     Line next() throws LineSyntaxException {
         first = last + 1;
         StringBuilder text = new StringBuilder(lines.next());
-        List<Statement> statements = LineParser.parse(text, joins ? lines : Collections.emptyIterator());
+        List<Statement> statements = LineParser.parse(text, joins ? lines : Collections.emptyIterator(), grammar);
         last = first + text.chars().filter(c -> c == '\n').count();
         return new Line(first, last, text.toString(), statements);
     }

@@ -18,10 +18,10 @@ final class TypedLines {
     }
 
     /** Returns all statements, in their order. Call it once. */
-    List<Statement> parse() throws LineSyntaxException {
+    List<Statement> parse(Grammar grammar) throws LineSyntaxException {
         ListIterator<String> following = lines.listIterator();
         while (following.hasNext()) {
-            for (Statement statement : LineParser.parse(new StringBuilder(following.next()), following)) {
+            for (Statement statement : LineParser.parse(new StringBuilder(following.next()), following, grammar)) {
                 statements.add(statement);
                 linesBelow.add(Math.max(0, count() - following.nextIndex()));
             }

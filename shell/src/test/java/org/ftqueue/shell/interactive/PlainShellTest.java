@@ -10,12 +10,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.shell.command.CommandGrammar;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +44,7 @@ class PlainShellTest {
                         }
                     });
             FutureTask<Boolean> ended = new FutureTask<>(() -> {
-                shell.run(List.of());
+                shell.run(new CommandGrammar());
                 return true;
             });
             DaemonThreads.start("plain-shell", ended);

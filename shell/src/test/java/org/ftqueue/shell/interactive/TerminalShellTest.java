@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.shell.command.CommandGrammar;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
@@ -64,6 +65,7 @@ class TerminalShellTest {
                 terminal,
                 environment,
                 FtqRoot.tree(environment),
+                new CommandGrammar(),
                 () -> {
                     throw Failure.configuration("no cluster");
                 },

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BatchReaderTest {
-    private static final List<String> COMMANDS = List.of("a", "b", "fail");
+    private static final Grammar COMMANDS = new InventedCommands("a", "b", "fail");
 
     private final List<String> run = new ArrayList<>();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

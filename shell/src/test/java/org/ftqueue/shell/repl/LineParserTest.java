@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.ftqueue.shell.command.CommandGrammar;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,7 +13,7 @@ class LineParserTest {
 
     @Test
     void splitsStatementsAndWords() throws LineSyntaxException {
-        assertThat(LineParser.parse("qCreate 7; qPush 1 42;qPop  1 ;;"))
+        assertThat(LineParser.parse("qCreate 7; qPush 1 42;qPop  1 ;;", new CommandGrammar()))
                 .containsExactly(
                         new Statement(List.of("qCreate", "7"), false),
                         new Statement(List.of("qPush", "1", "42"), false),
@@ -21,9 +22,10 @@ class LineParserTest {
 
     @Test
     void linesWithoutCommandsAreEmpty() throws LineSyntaxException {
-        assertThat(LineParser.parse("")).isEmpty();
-        assertThat(LineParser.parse("  # only a comment; with words")).isEmpty();
-        assertThat(LineParser.parse(" ; ; ")).isEmpty();
+        assertThat(LineParser.parse("", new CommandGrammar())).isEmpty();
+        assertThat(LineParser.parse("  # only a comment; with words", new CommandGrammar()))
+                .isEmpty();
+        assertThat(LineParser.parse(" ; ; ", new CommandGrammar())).isEmpty();
     }
 
     @Test
@@ -44,7 +46,8 @@ class LineParserTest {
 
     @Test
     void aLineFeedEndsAStatementUnlessItIsProtected() throws LineSyntaxException {
-        assertThat(LineParser.parse("version # why\nhelp\n")).hasSize(2);
+        assertThat(LineParser.parse("version # why\nhelp\n", new CommandGrammar()))
+                .hasSize(2);
         assertThat(words("queue \\\npush q 'a\nb' \"c\\\nd\"")).containsExactly("queue", "push", "q", "a\nb", "cd");
     }
 
@@ -57,12 +60,12 @@ class LineParserTest {
     @Test
     void anOpenQuoteOrABackslashAtTheEndIsUnfinished() {
         for (String line : List.of("push q 'a", "push q \"a", "push q \\")) {
-            assertThatThrownBy(() -> LineParser.parse(line))
+            assertThatThrownBy(() -> LineParser.parse(line, new CommandGrammar()))
                     .isInstanceOfSatisfying(
                             LineSyntaxException.class,
                             e -> assertThat(e.isUnfinished()).isTrue());
         }
-        assertThatThrownBy(() -> LineParser.parse("-"))
+        assertThatThrownBy(() -> LineParser.parse("-", new CommandGrammar()))
                 .isInstanceOfSatisfying(
                         LineSyntaxException.class,
                         e -> assertThat(e.isUnfinished()).isFalse());
@@ -79,9 +82,10 @@ class LineParserTest {
     @Test
     void aDashInFrontIgnoresTheFailure() throws LineSyntaxException {
         List<Statement> expected = List.of(new Statement(List.of("queue", "pop", "q"), true));
-        assertThat(LineParser.parse("-queue pop q")).isEqualTo(expected);
-        assertThat(LineParser.parse("- queue pop q")).isEqualTo(expected);
-        assertThat(LineParser.parse("qPush 1 -2").get(0).ignoreFailure()).isFalse();
+        assertThat(LineParser.parse("-queue pop q", new CommandGrammar())).isEqualTo(expected);
+        assertThat(LineParser.parse("- queue pop q", new CommandGrammar())).isEqualTo(expected);
+        assertThat(LineParser.parse("qPush 1 -2", new CommandGrammar()).get(0).ignoreFailure())
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -102,7 +106,7 @@ class LineParserTest {
                 "push\u00A0q a    | column 5 has a no-break space (U+00A0), which does not separate words; type a normal space",
             })
     void mistakesAreToldWithTheirPlace(String line, String message) {
-        assertThatThrownBy(() -> LineParser.parse(line))
+        assertThatThrownBy(() -> LineParser.parse(line, new CommandGrammar()))
                 .isInstanceOf(LineSyntaxException.class)
                 .hasMessageContaining(message);
     }
@@ -114,7 +118,7 @@ class LineParserTest {
     }
 
     private static List<String> words(String line) throws LineSyntaxException {
-        List<Statement> statements = LineParser.parse(line);
+        List<Statement> statements = LineParser.parse(line, new CommandGrammar());
         assertThat(statements).hasSize(1);
         return statements.get(0).words();
     }

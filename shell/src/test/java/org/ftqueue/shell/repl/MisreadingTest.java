@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
+import org.ftqueue.shell.command.CommandGrammar;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +55,7 @@ class MisreadingTest {
 
     @Test
     void aLineHasLimits() throws LineSyntaxException {
-        assertThat(LineParser.parse("a;".repeat(10_000))).hasSize(10_000);
+        assertThat(LineParser.parse("a;".repeat(10_000), new CommandGrammar())).hasSize(10_000);
         assertThat(refusal("a;".repeat(10_001))).startsWith("a line has at most 10000 commands");
         assertThat(only("a ".repeat(200_000)).words()).hasSize(200_000);
         assertThat(refusal("a ".repeat(200_001))).startsWith("a line has at most 200000 words");
@@ -68,10 +69,11 @@ class MisreadingTest {
                 "queue push jobs 'it'\\''s' --attr a='b c'",
                 "chat send 'Bob B' hello there --as 'Ann B'",
                 "chat send bob 'room #5' # comment",
+                "-chat send --as=Ann -o json -y bob 'room 5'",
                 "chat send bob you & me <3"
             })
     void plainLinesPass(String line) throws LineSyntaxException {
-        assertThat(LineParser.parse(line)).hasSize(1);
+        assertThat(LineParser.parse(line, new CommandGrammar())).hasSize(1);
     }
 
     @Test
@@ -91,13 +93,14 @@ class MisreadingTest {
     }
 
     private static Statement only(String line) throws LineSyntaxException {
-        List<Statement> statements = LineParser.parse(line);
+        List<Statement> statements = LineParser.parse(line, new CommandGrammar());
         assertThat(statements).hasSize(1);
         return statements.get(0);
     }
 
     private static String refusal(String line) {
-        return String.valueOf(assertThrows(LineSyntaxException.class, () -> LineParser.parse(line))
-                .getMessage());
+        return String.valueOf(
+                assertThrows(LineSyntaxException.class, () -> LineParser.parse(line, new CommandGrammar()))
+                        .getMessage());
     }
 }

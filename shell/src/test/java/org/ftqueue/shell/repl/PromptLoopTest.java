@@ -27,7 +27,8 @@ class PromptLoopTest {
             run.add(String.join(" ", words));
             return words.contains("fails") ? 1 : 0;
         };
-        return new PromptLoop(runner, List.of("a", "b", "push"), source, new PrintStream(err, true, UTF_8));
+        return new PromptLoop(
+                runner, new InventedCommands("a", "b", "push"), source, new PrintStream(err, true, UTF_8));
     }
 
     /** A terminal with another encoding; the person can go on. */

@@ -24,27 +24,41 @@ final class ItemJson {
 
     /** Returns a page of items, with so many bytes of each body and result. Only a whole item has its attributes and checkpoints; the rest takes at most about 17 KiB. */
     static String of(ItemPage page, int mostBytes, boolean whole) {
-        return JsonText.page("items", page.items().stream().map(item -> job(item, mostBytes, whole)).toList(), page.next());
+        return JsonText.page(
+                "items",
+                page.items().stream().map(item -> job(item, mostBytes, whole)).toList(),
+                page.next());
     }
 
     /** Returns a page of schedules, with so many bytes of each item. */
     static String of(ScheduleInfo.Page page, int mostBytes) {
-        return JsonText.page("schedules", page.schedules().stream().map(info -> schedule(info, mostBytes)).toList(), page.next().map(Query.ListSchedules::after));
+        return JsonText.page(
+                "schedules",
+                page.schedules().stream().map(info -> schedule(info, mostBytes)).toList(),
+                page.next().map(Query.ListSchedules::after));
     }
 
     /** Returns the state that each item of a command had; null for an item that was left alone. */
     static String of(List<Optional<ItemState>> states) {
-        return JsonText.object(Map.of("states", states.stream().map(state -> state.map(ItemState::word)).toList()));
+        return JsonText.object(Map.of(
+                "states",
+                states.stream().map(state -> state.map(ItemState::word)).toList()));
     }
 
     private static Map<String, Object> job(QueuedItem item, int mostBytes, boolean whole) {
         Map<String, Object> fields = JOB.of(item);
         fields.put("seen", SeenText.of(item));
         fields.put("steps", item.checkpoints().size());
-        fields.put("result", item.result().map(result -> Map.of("bytes", result.length, "base64", base64(result, mostBytes))));
+        fields.put(
+                "result",
+                item.result().map(result -> Map.of("bytes", result.length, "base64", base64(result, mostBytes))));
         if (whole) {
             // A list of texts, since a browser would reorder the names of an object and round its numbers.
-            fields.put("checkpoints", item.checkpoints().entrySet().stream().map(each -> Map.of("name", each.getKey(), "value", each.getValue())).toList());
+            fields.put(
+                    "checkpoints",
+                    item.checkpoints().entrySet().stream()
+                            .map(each -> Map.of("name", each.getKey(), "value", each.getValue()))
+                            .toList());
         } else {
             fields.remove("attributes");
             fields.remove("checkpoints");

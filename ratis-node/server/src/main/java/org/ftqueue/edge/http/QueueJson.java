@@ -28,7 +28,9 @@ public final class QueueJson {
     static String of(QueueDetails queue) {
         Map<String, Object> fields = described(queue, fields(queue, queue.isForDeadLetters()));
         fields.put("seen", SeenText.of(queue.summary()));
-        fields.put("workers", queue.traffic().jobs().workers().stream().map(WORKER::of).toList());
+        fields.put(
+                "workers",
+                queue.traffic().jobs().workers().stream().map(WORKER::of).toList());
         return JsonText.object(fields);
     }
 
@@ -36,7 +38,9 @@ public final class QueueJson {
     static String of(QueueDetails.Page page) {
         return JsonText.page(
                 "queues",
-                page.queues().stream().map(queue -> described(queue, figures(queue, queue.isForDeadLetters()))).toList(),
+                page.queues().stream()
+                        .map(queue -> described(queue, figures(queue, queue.isForDeadLetters())))
+                        .toList(),
                 page.more() ? Optional.of(page.lastId()) : Optional.empty());
     }
 
@@ -75,7 +79,13 @@ public final class QueueJson {
         for (Setting setting : SettingTable.settings()) {
             OptionRow row = setting.row();
             if (setting.isSetIn(queue.settings())) {
-                settings.add(new TreeMap<>(Map.of("name", row.name(), "title", row.title(), "kind", row.kind().name())));
+                settings.add(new TreeMap<>(Map.of(
+                        "name",
+                        row.name(),
+                        "title",
+                        row.title(),
+                        "kind",
+                        row.kind().name())));
             } else {
                 fields.remove(row.name());
             }

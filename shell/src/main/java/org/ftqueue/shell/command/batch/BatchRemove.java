@@ -5,6 +5,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.command.queue.RowOptions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "  ftq batch remove import-7 -o json",
             "  ftq batch remove --then reports --yes"
         })
-final class BatchRemove extends ShellCommand {
+final class BatchRemove extends ShellCommand implements Trait.Removes {
     @Parameters(
             index = "0",
             arity = "0..1",

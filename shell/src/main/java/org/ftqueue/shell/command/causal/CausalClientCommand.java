@@ -101,8 +101,9 @@ final class CausalClientCommand extends ReadingCommand {
     public boolean onlyReads() {
         return !words.isEmpty()
                 && Typed.parse(words).stream()
-                        .allMatch(each ->
-                                each instanceof Typed.Read || each instanceof Typed.Get || each instanceof Typed.Context);
+                        .allMatch(each -> each instanceof Typed.Read
+                                || each instanceof Typed.Get
+                                || each instanceof Typed.Context);
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.ftqueue.shell.command.local.SignalCommand;
 import org.ftqueue.shell.command.local.StopCommand;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Parameters;
     CausalLocal.Logs.class,
     CausalLocal.Stop.class
 })
-final class CausalLocal extends CommandGroup {
+final class CausalLocal extends CommandGroup implements Trait.OnThisMachine {
 
     @Command(
             name = "status",

@@ -9,6 +9,7 @@ import org.ftqueue.shell.command.local.TemporaryOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunView;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalRun;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Option;
             "  ftq causal local start --delay 1-3=5s --fresh --yes",
             "  ftq causal local start --data-centres 5 --delay 100ms..2s --dir /tmp/five"
         })
-final class CausalLocalStart extends ShellCommand {
+final class CausalLocalStart extends ShellCommand implements Trait.StartsTemporary {
     private static final int USUAL_DATA_CENTRES = 3;
     private static final int MAX_DATA_CENTRES = 9;
 

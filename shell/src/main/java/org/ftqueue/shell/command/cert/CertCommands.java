@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.cert;
 
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Subcommands;
 import picocli.CommandLine.Command;
@@ -14,4 +15,4 @@ import picocli.CommandLine.Command;
             "The files are stored in --dir DIR (default: certs). Only the directory's owner can read them."
         })
 @Subcommands({CertInit.class, CertNode.class, CertClient.class, CertShow.class, CertRenew.class})
-public final class CertCommands extends CommandGroup {}
+public final class CertCommands extends CommandGroup implements Trait.OnThisMachine {}

@@ -8,6 +8,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.UserName;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -204,7 +205,7 @@ public final class ChatCommands extends CommandGroup {
                 "Fails if there are unread messages, unless --force is given. Prints how many were deleted."
             },
             footer = {"", "Examples:", "  chat delete", "  ftq chat delete --as alice --force --yes"})
-    static final class Delete extends ShellCommand {
+    static final class Delete extends ShellCommand implements Trait.Removes {
         @Mixin
         private UserOptions as;
 

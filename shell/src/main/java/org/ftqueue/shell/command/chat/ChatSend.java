@@ -12,6 +12,7 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.shell.environment.Encodings;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  ftq chat send bob 'hello there' --as alice",
             "  git log -1 | ftq chat send bob --file - --as alice      all of it is one message"
         })
-final class ChatSend extends ShellCommand implements DashedWords {
+final class ChatSend extends ShellCommand implements DashedWords, Trait.TakesMessage {
     @Parameters(index = "0", paramLabel = "TO", description = "Name of the recipient.")
     private String to;
 

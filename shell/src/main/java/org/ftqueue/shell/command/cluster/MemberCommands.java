@@ -7,6 +7,7 @@ import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.internal.cluster.Membership;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.NodeName;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -52,7 +53,7 @@ final class MemberCommands {
                 "and the cluster is unavailable until they do."
             },
             footer = {"", "Examples:", "  ftq cluster remove 4", "  ftq cluster remove n4 --yes"})
-    static final class Remove extends ShellCommand {
+    static final class Remove extends ShellCommand implements Trait.Removes {
         @Parameters(paramLabel = "NODE", description = NodeName.HELP)
         private NodeName node;
 

@@ -10,6 +10,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.StateDirectory;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  ftq use 10.0.0.11:7201 --certificate ann.pem      the same with TLS; the path is remembered",
             "  ftq use --forget staging"
         })
-public final class UseCommand extends ReadingCommand {
+public final class UseCommand extends ReadingCommand implements Trait.ChoosesCluster {
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("name"),
             Column.everywhere("current").rank(1),

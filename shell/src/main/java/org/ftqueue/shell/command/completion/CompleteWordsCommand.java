@@ -9,6 +9,7 @@ import org.ftqueue.shell.environment.ClusterOptions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.interactive.BriefLook;
 import org.ftqueue.shell.interactive.ClusterSnapshot;
 import org.ftqueue.shell.interactive.ItemLookup;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Spec;
             "  ftq complete-words bash -- 'ftq queue pu' pu   the line, and the part of it that bash replaces",
             "  ftq complete-words zsh -- queue pu             the words"
         })
-public final class CompleteWordsCommand extends ShellCommand {
+public final class CompleteWordsCommand extends ShellCommand implements Trait.SeesAllCommands {
     @Spec
     private CommandSpec own;
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import picocli.CommandLine.Command;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  ftq completion bash > ~/.local/share/bash-completion/completions/ftq",
             "  ftq completion zsh > ~/.zfunc/_ftq             with fpath+=(~/.zfunc) before compinit in ~/.zshrc"
         })
-public final class CompletionCommand extends ShellCommand {
+public final class CompletionCommand extends ShellCommand implements Trait.SeesAllCommands {
     static final class Shells extends ArrayList<String> {
         private static final long serialVersionUID = 1L;
 

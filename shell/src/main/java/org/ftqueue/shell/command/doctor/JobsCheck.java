@@ -107,7 +107,10 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
         QueuePages pages = new QueuePages("*");
         while (pages.hasMore()) {
             Query.ListQueues next = pages.query();
-            pages.advance(client.listDetails(next.glob(), next.afterId(), next.rows()).join()).stream()
+            pages
+                    .advance(client.listDetails(next.glob(), next.afterId(), next.rows())
+                            .join())
+                    .stream()
                     .filter(queue -> isReported(queue) || FullGroup.canBeIn(queue) || StuckQueues.isStuck(queue))
                     .forEach(found::add);
         }

@@ -11,6 +11,7 @@ import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.StateDirectory;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Column;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  ftq init prod --hosts a.example,b.example,d.example    d replaces c",
             "  ftq init prod                                          renew"
         })
-public final class InitCommand extends ShellCommand {
+public final class InitCommand extends ShellCommand implements Trait.NeedsNoCluster {
     @Parameters(paramLabel = "NAME", description = "Name of the cluster, and of your context for it.")
     private String name = "";
 

@@ -12,6 +12,7 @@ import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.ErrorLines;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  ssh b.example sudo ftq node install - < prod/n2.bundle",
             "  ftq node install n3.bundle --dir node"
         })
-public final class NodeInstall extends ShellCommand {
+public final class NodeInstall extends ShellCommand implements Trait.OnThisMachine {
     @Parameters(paramLabel = "BUNDLE", description = "The bundle for this machine; - is standard input.")
     private Path file = Path.of("");
 

@@ -13,6 +13,7 @@ import org.ftqueue.shell.command.cluster.StatusRemarks;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
@@ -52,7 +53,7 @@ import picocli.CommandLine.Mixin;
     LocalMembers.Remove.class,
     LocalCommands.Logs.class
 })
-public final class LocalCommands extends CommandGroup {
+public final class LocalCommands extends CommandGroup implements Trait.OnThisMachine {
     @Command(
             name = "status",
             description = {

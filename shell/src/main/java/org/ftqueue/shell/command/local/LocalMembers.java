@@ -9,6 +9,7 @@ import org.ftqueue.shell.command.cert.LocalCertificates;
 import org.ftqueue.shell.command.cluster.MemberChange;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalCluster;
@@ -58,7 +59,7 @@ final class LocalMembers {
                 "The other nodes keep complete copies of the data."
             },
             footer = {"", "Examples:", "  ftq local remove 4", "  ftq local remove leader --yes"})
-    static final class Remove extends ShellCommand {
+    static final class Remove extends ShellCommand implements Trait.Removes {
         @Mixin
         private LocalArguments.NodeArgument node;
 

@@ -27,6 +27,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.AllowUserOption;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.SetOption;
@@ -61,7 +62,7 @@ import picocli.CommandLine.Option;
             "  ftq local start --tls --dir /tmp/secured",
             "  ftq local start --dir /tmp/restored --from monday.ftqb"
         })
-final class LocalStart extends ShellCommand {
+final class LocalStart extends ShellCommand implements Trait.StartsTemporary {
     private static final int DEFAULT_NODES = 3;
     private static final int MAX_NODES = 9;
 

@@ -7,6 +7,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -46,7 +47,7 @@ public final class ClassicCommands {
             name = "qDestroy",
             description = "Delete a queue, and print the number of items deleted with it.",
             footer = {"", "Examples:", "  ftq qDestroy \"$(ftq qId 7)\""})
-    public static final class Destroy extends ShellCommand implements DashedWords {
+    public static final class Destroy extends ShellCommand implements DashedWords, Trait.Removes {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
         private int id;
 
@@ -98,7 +99,7 @@ public final class ClassicCommands {
             name = "qPop",
             description = "Remove the head of a queue and print it.",
             footer = {"", "Examples:", "  ftq qPop \"$(ftq qId 7)\""})
-    public static final class Pop extends ShellCommand implements DashedWords {
+    public static final class Pop extends ShellCommand implements DashedWords, Trait.Removes {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
         private int id;
 

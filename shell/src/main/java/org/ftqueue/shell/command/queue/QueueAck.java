@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.shell.environment.Trait;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Option;
             "  ftq queue ack jobs 3-1042-1 3-1043-1",
             "  ftq queue ack reports 3-1042-1 --result '17 pages'"
         })
-final class QueueAck extends LeaseCommand {
+final class QueueAck extends LeaseCommand implements Trait.Removes {
     @Option(
             names = "--result",
             paramLabel = "TEXT",

@@ -8,6 +8,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -30,9 +31,14 @@ import picocli.CommandLine.Mixin;
             "  ftq queue cancel imports 3-1042",
             "  ftq queue cancel imports 3-1042 3-1043 -o json"
         })
-final class QueueCancel extends ShellCommand implements DashedWords {
+final class QueueCancel extends ShellCommand implements DashedWords, Trait.Removes, Trait.TakesJobs {
     @Mixin
     private ItemArguments arguments = new ItemArguments();
+
+    @Override
+    public List<ItemState> jobStates() {
+        return List.of(ItemState.LEASED, ItemState.READY, ItemState.DELAYED);
+    }
 
     @Override
     protected ExitCode run(Invocation shell) {

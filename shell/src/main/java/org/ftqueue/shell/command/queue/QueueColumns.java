@@ -29,10 +29,12 @@ final class QueueColumns {
     static Table<QueueDetails> ofList(List<QueueDetails> all) {
         View<QueueDetails> view = QueueView.create();
         List<String> names = List.copyOf(view.fields().keySet());
-        List<String> order = new ArrayList<>(List.of("id", "label", "size", "bytes", "pushed", "popped", "leased", "delayed", "dead", "oldestReadyMillis"));
+        List<String> order = new ArrayList<>(List.of(
+                "id", "label", "size", "bytes", "pushed", "popped", "leased", "delayed", "dead", "oldestReadyMillis"));
         order.addAll(names.subList(names.indexOf("waiting"), names.indexOf("groups")));
         order.addAll(List.of("cancelled", "maxDeliveries", "deadLetters"));
-        order.addAll(QueueView.settings(level -> level.isAbove(Level.FIFTH)).fields().keySet());
+        order.addAll(
+                QueueView.settings(level -> level.isAbove(Level.FIFTH)).fields().keySet());
         order.add("heldGroups");
         boolean failures = all.stream().anyMatch(queue -> queue.outcomes().failed() > 0);
         return common(view, all)
@@ -44,7 +46,12 @@ final class QueueColumns {
                         Column.notPlain("oldestReadyMillis").titled("oldest").rank(1),
                         column("acknowledged", failures).rank(4),
                         column("failed", failures).rank(1),
-                        column("dropped", all.stream().anyMatch(queue -> queue.outcomes().dropped() > 0)).rank(1))
+                        column(
+                                        "dropped",
+                                        all.stream()
+                                                .anyMatch(queue ->
+                                                        queue.outcomes().dropped() > 0))
+                                .rank(1))
                 // A narrow terminal shows failures rather than this setting.
                 .change("keepDoneMillis", column -> column.rank(4))
                 .select(order);
@@ -65,7 +72,8 @@ final class QueueColumns {
                         Column.onlyJson("diagnosis"))
                 .value("tasks", same -> tasks().inside(same.traffic().jobs().tasks()))
                 .fields(queue);
-        int settings = fields.stream().map(field -> field.column().path()).toList().indexOf("paused");
+        int settings =
+                fields.stream().map(field -> field.column().path()).toList().indexOf("paused");
         fields.add(settings + VISIBILITY_PLACE, visibility.field());
         fields.add(settings, position);
         return fields;
@@ -94,7 +102,9 @@ final class QueueColumns {
 
     /** Returns the settings that {@code queue set} prints. */
     static List<Field> ofSettings(QueueSettings settings, VisibilityTimeout visibility) {
-        List<Field> fields = Table.ofView(QueueView.settings(level -> true).fields()).show(settings(List.of(settings))).fields(settings);
+        List<Field> fields = Table.ofView(QueueView.settings(level -> true).fields())
+                .show(settings(List.of(settings)))
+                .fields(settings);
         fields.add(VISIBILITY_PLACE, visibility.field());
         return fields;
     }
@@ -109,15 +119,21 @@ final class QueueColumns {
                         Column.notPlain("waiting").rank(3),
                         Column.notPlain("pushesPerSecond").titled("pushes/s").rank(2),
                         Column.notPlain("popsPerSecond").titled("pops/s").rank(2),
-                        column("heldGroups", all.stream().anyMatch(queue -> queue.heldGroups() > 0)).titled("held groups"))
-                .value("maxDeliveries", queue -> Cell.Limit.onDeliveries(queue.options().maxDeliveries()));
+                        column("heldGroups", all.stream().anyMatch(queue -> queue.heldGroups() > 0))
+                                .titled("held groups"))
+                .value(
+                        "maxDeliveries",
+                        queue -> Cell.Limit.onDeliveries(queue.options().maxDeliveries()));
     }
 
     /** A table has only the settings that differ from the default in one of its queues. */
     private static Column[] settings(List<QueueSettings> all) {
         Stream<Column> settings = SettingTable.settings().stream()
-                .map(setting -> column(setting.row().name(), all.stream().anyMatch(setting::isSetIn)).titled(setting.row().title()).rank(1));
-        return Stream.concat(settings, Stream.of(column("paused", all.stream().anyMatch(QueueSettings::paused)))).toArray(Column[]::new);
+                .map(setting -> column(setting.row().name(), all.stream().anyMatch(setting::isSetIn))
+                        .titled(setting.row().title())
+                        .rank(1));
+        return Stream.concat(settings, Stream.of(column("paused", all.stream().anyMatch(QueueSettings::paused))))
+                .toArray(Column[]::new);
     }
 
     private static Table<RecentJobs.Task> tasks() {

@@ -12,6 +12,7 @@ import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.command.queue.load.QueueImport;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
@@ -201,7 +202,7 @@ public final class QueueCommands extends CommandGroup {
                 "Its workers exit. If any are waiting, the command needs --force."
             },
             footer = {"", "Examples:", "  ftq queue destroy jobs", "  ftq queue destroy jobs --force"})
-    static final class Destroy extends ShellCommand implements DashedWords {
+    static final class Destroy extends ShellCommand implements DashedWords, Trait.Removes {
         @Mixin
         private QueueArgument argument;
 

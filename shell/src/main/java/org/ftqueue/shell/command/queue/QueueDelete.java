@@ -5,6 +5,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Mixin;
             "",
             "For all items of one tenant, use 'ftq queue purge --group': --match also finds those of others."
         })
-final class QueueDelete extends ShellCommand implements DashedWords {
+final class QueueDelete extends ShellCommand implements DashedWords, Trait.Removes {
     @Mixin
     private ItemArguments arguments = new ItemArguments();
 

@@ -46,9 +46,10 @@ final class QueueList extends ReadingCommand {
         Operations.Done done;
         do {
             done = operations.read(new Query.DescribeAll(Invocation.checked(pages::query)), read.stale());
-            queues.addAll(pages.advance(ManagementOps.DESCRIBE_ALL.decodeReply(done.applied().reply())));
+            queues.addAll(pages.advance(
+                    ManagementOps.DESCRIBE_ALL.decodeReply(done.applied().reply())));
         } while (pages.hasMore());
-        
+
         // Pages are each linearizable, not all of them together: the position is that of the last one.
         return shell.print(QueueColumns.ofList(queues).of("queues", queues, done.position()));
     }

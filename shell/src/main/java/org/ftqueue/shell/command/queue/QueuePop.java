@@ -6,6 +6,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.internal.chat.Replies;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
             "  ftq queue pop jobs --wait 30s      wait for an item that is not there yet",
             "  ftq queue pop urgent jobs --wait"
         })
-final class QueuePop extends ShellCommand implements DashedWords {
+final class QueuePop extends ShellCommand implements DashedWords, Trait.Removes {
     @Mixin
     private QueueNames names;
 

@@ -7,6 +7,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Mixin;
             "when the command starts, in short steps. Dead letters stay."
         },
         footer = {"", "Examples:", "  ftq queue purge jobs", "  ftq queue purge imports --group acme"})
-final class QueuePurge extends ShellCommand implements DashedWords {
+final class QueuePurge extends ShellCommand implements DashedWords, Trait.Removes {
 
     @Mixin
     private QueueArgument argument = new QueueArgument();

@@ -24,6 +24,7 @@ import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.shell.environment.Encodings;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -70,7 +71,7 @@ import picocli.CommandLine.Parameters;
             "  ftq queue push index v2 --unique page-7 --replace --delay 30s      debounce",
             "  ftq queue push rows --file rows.txt --batch import-7"
         })
-final class QueuePush extends ShellCommand implements DashedWords {
+final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesItems {
     @Parameters(
             arity = "0..*",
             paramLabel = "LABEL ITEM",

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.shell.environment.Trait;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -21,7 +22,7 @@ import picocli.CommandLine.Option;
             "  ftq queue reject jobs 3-1042-1 --reason 'not an address'",
             "  ftq queue retry jobs --all      try them again"
         })
-final class QueueReject extends LeaseCommand {
+final class QueueReject extends LeaseCommand implements Trait.Removes {
     @Option(
             names = "--reason",
             paramLabel = "TEXT",

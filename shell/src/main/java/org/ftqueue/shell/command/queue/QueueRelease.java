@@ -8,6 +8,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.internal.text.Durations;
+import org.ftqueue.shell.environment.Trait;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
             "  ftq queue release jobs 3-1042-1 --delay 10m --reason 'server is down'",
             "  ftq queue release jobs 3-1042-1 --uncounted"
         })
-final class QueueRelease extends LeaseCommand {
+final class QueueRelease extends LeaseCommand implements Trait.Removes {
     @Option(
             names = "--delay",
             paramLabel = "DURATION",

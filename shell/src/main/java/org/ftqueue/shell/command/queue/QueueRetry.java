@@ -20,6 +20,7 @@ import org.ftqueue.shell.command.queue.repair.NewBody;
 import org.ftqueue.shell.command.queue.repair.RetryNotes;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.IdSteps;
 import org.ftqueue.shell.invocation.Invocation;
@@ -52,7 +53,7 @@ import picocli.CommandLine.Option;
             "  ftq queue retry jobs --all --group acme",
             "  ftq queue retry jobs --all --match 'timed out'"
         })
-final class QueueRetry extends ShellCommand implements DashedWords {
+final class QueueRetry extends ShellCommand implements DashedWords, Trait.TakesJobs {
     @Mixin
     private ItemArguments arguments = new ItemArguments();
 
@@ -78,6 +79,11 @@ final class QueueRetry extends ShellCommand implements DashedWords {
 
     @Mixin
     private GroupOption group = new GroupOption();
+
+    @Override
+    public List<ItemState> jobStates() {
+        return List.of(ItemState.DEAD, ItemState.DELAYED);
+    }
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {

@@ -47,7 +47,8 @@ final class QueueShow extends ReadingCommand implements DashedWords {
         QueueDetails details = described.details();
         QueueSummary queue = details.summary();
         VisibilityTimeout visibility = VisibilityTimeout.read(described, query -> operations.read(query, read.stale()));
-        ExitCode code = shell.print(Result.one(QueueColumns.ofOne(details, described.done().position(), visibility)));
+        ExitCode code = shell.print(
+                Result.one(QueueColumns.ofOne(details, described.done().position(), visibility)));
         if (!shell.output().forPeople()) {
             return code;
         }

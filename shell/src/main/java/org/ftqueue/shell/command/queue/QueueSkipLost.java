@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Mixin;
             "Prints how many items were deleted; 0 if the queue is not stalled."
         },
         footer = {"", "Examples:", "  ftq queue skip-lost jobs"})
-final class QueueSkipLost extends ShellCommand implements DashedWords {
+final class QueueSkipLost extends ShellCommand implements DashedWords, Trait.Removes {
     @Mixin
     private QueueArgument argument = new QueueArgument();
 

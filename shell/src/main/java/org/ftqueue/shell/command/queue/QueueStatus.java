@@ -15,6 +15,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -48,12 +49,17 @@ import picocli.CommandLine.Mixin;
             "  ftq queue status reports 3-1042",
             "  ftq queue status reports 3-1042 --wait 30s -o json | jq -r .result"
         })
-final class QueueStatus extends ReadingCommand implements DashedWords {
+final class QueueStatus extends ReadingCommand implements DashedWords, Trait.TakesJobs {
     @Mixin
     private ItemArguments arguments = new ItemArguments();
 
     @Mixin
     private EndWaitOption wait = new EndWaitOption();
+
+    @Override
+    public List<ItemState> jobStates() {
+        return List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD, ItemState.DONE);
+    }
 
     @Override
     protected ExitCode run(Invocation shell) {

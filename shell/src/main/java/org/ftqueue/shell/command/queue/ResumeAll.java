@@ -53,7 +53,9 @@ final class ResumeAll {
         QueuePages.describe("*", query -> work.operations().readNow(query).applied(), queue -> {
             Label label = queue.summary().label();
             if (queue.settings().paused() && !except.contains(queue.summary().id())) {
-                resumed.addAndGet(work.operations().changeAnew(new QueueCommand.Resume(QueueRef.of(label))).number());
+                resumed.addAndGet(work.operations()
+                        .changeAnew(new QueueCommand.Resume(QueueRef.of(label)))
+                        .number());
                 if (named.size() < MOST_NAMED) {
                     named.add(ShellWord.of(label));
                 }

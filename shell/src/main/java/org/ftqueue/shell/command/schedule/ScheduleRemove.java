@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.schedule;
 
 import org.ftqueue.api.QueueCommand.RemoveSchedule;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         description = {"Remove a schedule.", "The items that it has pushed stay in their queue."},
         footer = {"", "Examples:", "  ftq schedule remove report", "  ftq schedule remove cleanup -o json"})
-final class ScheduleRemove extends ShellCommand {
+final class ScheduleRemove extends ShellCommand implements Trait.Removes {
     @Parameters(index = "0", paramLabel = "SCHEDULE", description = "Name of the schedule.")
     private String name = "";
 

@@ -10,6 +10,7 @@ import org.ftqueue.shell.command.local.SignalCommand;
 import org.ftqueue.shell.command.local.StopCommand;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
     SequencerLocal.Logs.class,
     SequencerLocal.Stop.class
 })
-final class SequencerLocal extends CommandGroup {
+final class SequencerLocal extends CommandGroup implements Trait.OnThisMachine {
 
     /** {@code --dir}, or else the current group, or else the one in the state directory. */
     private static LocalGroup group(Invocation shell) throws IOException {

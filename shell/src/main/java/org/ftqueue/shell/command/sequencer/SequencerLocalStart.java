@@ -8,6 +8,7 @@ import org.ftqueue.shell.command.local.TemporaryOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalGroup;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
             "  ftq sequencer local start",
             "  ftq sequencer local start --members 5 --loss 10%% --duplicate 5%% --seed 7 --dir /tmp/five"
         })
-final class SequencerLocalStart extends ShellCommand {
+final class SequencerLocalStart extends ShellCommand implements Trait.StartsTemporary {
     private static final int USUAL_MEMBERS = 3;
     private static final int MAX_MEMBERS = 9;
 

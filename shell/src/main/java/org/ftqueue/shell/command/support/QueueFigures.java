@@ -62,6 +62,4 @@ final class QueueFigures {
                 Field.onlyData(
                         "bytes", queues.stream().mapToLong(QueueSummary::bytes).sum()));
     }
-
-    
 }

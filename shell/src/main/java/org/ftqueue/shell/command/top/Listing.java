@@ -44,15 +44,15 @@ final class Listing implements AutoCloseable {
         try {
             for (int pages = 0; pages < PAGES_A_LOOK && System.nanoTime() < enoughNanos; pages++) {
                 QueueDetails.Page page = ask();
- int afterId = listing.query().afterId();
+                int afterId = listing.query().afterId();
                 long nanos = System.nanoTime();
                 changed |= table.observe(afterId, ListedQueues.of(page), nanos);
                 if (afterId == 0) {
                     roundStartedNanos = nanos;
                 }
                 listing.advance(page);
- if (!listing.hasMore()) {
- listing = new QueuePages("*");
+                if (!listing.hasMore()) {
+                    listing = new QueuePages("*");
                     roundMillis = OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(nanos - roundStartedNanos));
                     break;
                 }
@@ -87,7 +87,7 @@ final class Listing implements AutoCloseable {
     /** Another cluster: nothing that was seen is true of it. */
     void forget() {
         table.clear();
- listing = new QueuePages("*");
+        listing = new QueuePages("*");
     }
 
     List<QueueRow> rows() {

@@ -27,6 +27,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
@@ -79,7 +80,7 @@ import picocli.CommandLine.Spec;
             "  ftq work jobs --until-empty -- cat               in a script",
             "  ftq work jobs -o json -- ./job.sh | jq .outcome  a line for each item"
         })
-public final class WorkCommand extends ShellCommand implements DashedWords {
+public final class WorkCommand extends ShellCommand implements DashedWords, Trait.RunsProgram {
     private static final int HIGHEST_EXIT_CODE = 255;
 
     /** How long a worker that was told to stop waits for a reader of its last output. */

@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.worker;
 
-import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.shell.command.worker.ClusterWorkers.Row;
@@ -38,16 +37,18 @@ final class ListWorkers extends ReadingCommand implements DashedWords {
                 Invocation.checked(() -> Optional.ofNullable(label).map(Label::of));
         ClusterWorkers workers = ClusterWorkers.ask(shell, queue);
         ExitCode code = shell.print(table().of(
-                "workers",
-                workers.rows(),
-                Field.onlyData("complete", workers.gaps().isEmpty())));
+                        "workers",
+                        workers.rows(),
+                        Field.onlyData("complete", workers.gaps().isEmpty())));
         workers.gaps().forEach(gap -> shell.output().remark("ftq: " + gap));
         return code;
     }
 
     private static Table<Row> table() {
         Table<Row> table = new Table<>();
-        WorkerView.create().fields().forEach((name, value) -> table.column(Column.onlyData(name), value.compose(Row::worker)));
+        WorkerView.create()
+                .fields()
+                .forEach((name, value) -> table.column(Column.onlyData(name), value.compose(Row::worker)));
         return table.column(Column.everywhere("node").rank(1), Row::node)
                 .show(
                         Column.everywhere("name"),
