@@ -59,11 +59,13 @@ class JobViewIT {
 
     private static Map<?, ?> console(NodeId node, String path) throws IOException, InterruptedException {
         String token = ConsoleToken.read(SCENARIO.cluster().dataOf(node)).fragment();
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + SCENARIO.cluster().httpAddress(node) + path))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://" + SCENARIO.cluster().httpAddress(node) + path))
                 .header("ftqueue-console", "yes")
                 .header("Authorization", token.replace("#token=", "Bearer "))
                 .build();
-        Map<?, ?> page = Json.object(HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        Map<?, ?> page = Json.object(
+                HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
         return (Map<?, ?>) ((List<?>) page.get("items")).get(0);
     }
 }

@@ -139,7 +139,7 @@ class ItemPagesTest {
         apply(new GiveBack(FIRST_LEASE, GiveBack.How.REJECT, 0, "no such address"));
 
         assertThat(ask("/items?queue=jobs&state=dead").text())
-                .contains("\"queue\":\"jobs.dead\",\"state\":\"dead\"", "\"reason\":\"no such address\"", "\"w1\"");
+                .contains("\"state\":\"dead\",\"queue\":\"jobs.dead\"", "\"reason\":\"no such address\"", "\"w1\"");
         String shown = seen();
         assertThat(ask("/retry-from-start?queue=jobs#" + shown + ",ready:1-9@0/0")
                         .text())
