@@ -377,9 +377,10 @@ class ConsoleChangesIT {
         page.open(address + "&queue=feeds&state=dead");
         page.await("#items-news", "1 dead letter");
         page.run(
-                "const real = fetch; window.fetch = (path, how) => how.method === 'POST' ? new Promise(() => {}) : real(path, how);");
+                "const real = fetch; window.fetch = (path, how) => how.method === 'POST' ? new Promise(() => { window.posted = true; }) : real(path, how);");
 
         page.click("Retry all");
+        page.run("await until('the change to be sent', () => window.posted);");
         page.reload();
 
         page.await(OUTCOME, "The reload has stopped a change");
