@@ -71,7 +71,7 @@ class UserTextTest {
             "node/BackupTimes",
             "node/HaltFile",
             "ordering/raft/disk/",
-            "shell/bench/multicast/MemberProgram",
+            "shell/command/labs/sequencer/multicast/MemberProgram",
             "shell/local/LocalProcess",
             "shell/packaging/");
 

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.GroupView;
 
 /**
  * Looks at the cluster once a second on a thread of its own. Reading what it saw never waits; that it saw nothing is

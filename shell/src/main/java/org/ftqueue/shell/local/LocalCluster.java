@@ -21,6 +21,7 @@ import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.offline.StoredClusterId;
+import org.ftqueue.shell.command.labs.sequencer.LocalGroup;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Environment;

@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.node.HaltFile;
+import org.ftqueue.shell.command.labs.causal.LocalRun;
+import org.ftqueue.shell.command.labs.sequencer.LocalGroup;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.shell.command.labs.sequencer.GroupView;
+import org.ftqueue.shell.command.labs.sequencer.Groups;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.GroupView;
-import org.ftqueue.shell.environment.Groups;
 import org.ftqueue.shell.environment.Views;
 import org.ftqueue.shell.health.Availability;
 import org.junit.jupiter.api.Test;

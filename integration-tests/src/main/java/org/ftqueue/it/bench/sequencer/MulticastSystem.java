@@ -1,9 +1,9 @@
 package org.ftqueue.it.bench.sequencer;
 
 import java.io.IOException;
-import org.ftqueue.shell.bench.multicast.MulticastGroup;
-import org.ftqueue.shell.bench.multicast.MulticastPlan;
-import org.ftqueue.shell.bench.multicast.MulticastRun;
+import org.ftqueue.shell.command.labs.sequencer.multicast.MulticastGroup;
+import org.ftqueue.shell.command.labs.sequencer.multicast.MulticastPlan;
+import org.ftqueue.shell.command.labs.sequencer.multicast.MulticastRun;
 
 /** Whose total order. */
 enum MulticastSystem {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.ftqueue.it.bench.Parts;
 import org.ftqueue.it.bench.wire.Circumstances;
 import org.ftqueue.it.process.Distribution;
-import org.ftqueue.shell.bench.multicast.MulticastPlan;
+import org.ftqueue.shell.command.labs.sequencer.multicast.MulticastPlan;
 
 /**
  * The sequencer against JGroups: messages in one order without queues, fresh processes for each run, the systems in turn.

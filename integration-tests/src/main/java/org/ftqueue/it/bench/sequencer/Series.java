@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.ftqueue.it.bench.Spread;
-import org.ftqueue.shell.bench.multicast.MulticastPlan;
-import org.ftqueue.shell.bench.multicast.MulticastRun;
+import org.ftqueue.shell.command.labs.sequencer.multicast.MulticastPlan;
+import org.ftqueue.shell.command.labs.sequencer.multicast.MulticastRun;
 
 /** One plan on one system, as often as it was repeated. */
 record Series(MulticastSystem system, MulticastPlan plan, List<MulticastRun> runs) {

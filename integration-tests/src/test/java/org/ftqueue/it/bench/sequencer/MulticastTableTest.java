@@ -3,8 +3,8 @@ package org.ftqueue.it.bench.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.ftqueue.shell.bench.multicast.MulticastPlan;
-import org.ftqueue.shell.bench.multicast.MulticastRun;
+import org.ftqueue.shell.command.labs.sequencer.multicast.MulticastPlan;
+import org.ftqueue.shell.command.labs.sequencer.multicast.MulticastRun;
 import org.junit.jupiter.api.Test;
 
 class MulticastTableTest {

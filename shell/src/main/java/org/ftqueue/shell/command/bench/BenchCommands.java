@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.shell.command.labs.sequencer.BenchSequencer;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.InUnit;

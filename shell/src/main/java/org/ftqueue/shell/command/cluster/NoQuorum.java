@@ -12,18 +12,18 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.command.doctor.LocalPorts;
+import org.ftqueue.shell.command.labs.sequencer.GroupView;
+import org.ftqueue.shell.command.labs.sequencer.LocalGroup;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.health.Availability;
 import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
-import org.ftqueue.shell.local.LocalGroup;
 import org.ftqueue.shell.local.LocalProcesses;
 
 /** Why a cluster does not answer: what one node says of it is a guess, all nodes together know. */

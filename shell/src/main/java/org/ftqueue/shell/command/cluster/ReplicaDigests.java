@@ -11,8 +11,8 @@ import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.Position;
 import org.ftqueue.internal.cluster.Digest;
 import org.ftqueue.lab.sequencer.node.MemberProbe;
+import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.invocation.Invocation;
 
 /** Fetches the digests of one position from every node of a Raft cluster, or every member of a sequencer group. */

@@ -2,10 +2,11 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.Optional;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.shell.command.labs.sequencer.GroupStatus;
+import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
-import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.health.Problem;
 import org.ftqueue.shell.invocation.Invocation;

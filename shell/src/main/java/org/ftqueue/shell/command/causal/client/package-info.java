@@ -1,6 +1,0 @@
-/**
- * What a client of a causal data centre types and is told. It asks through
- * {@link org.ftqueue.shell.command.causal.client.ClientAtHome} and shows through
- * {@link org.ftqueue.shell.command.causal.client.ClientView}; it knows no terminal and no connection.
- */
-package org.ftqueue.shell.command.causal.client;
