@@ -1,7 +1,12 @@
 /**
- * The command line {@code ftq}. {@link org.ftqueue.shell.Ftq} starts it; {@code command} is the tree of commands, a folder
- * for each group, and {@code invocation} what all of them are made of. {@code repl} reads lines, {@code interactive} reads
- * them from a terminal, {@code render} prints results, {@code local} runs the nodes of a cluster on this machine,
- * {@code health} judges the nodes' answers, {@code environment} is the world outside as all of them see it.
+ * The command line {@code ftq}, which {@link org.ftqueue.shell.Ftq} starts.
+ *
+ * <ul>
+ *   <li>{@code command} is the tree of commands, with a folder for each group. Only {@code command.labs} imports a lab.
+ *   <li>{@code invocation} is what all commands are made of, and {@code environment} is the world outside as they see it.
+ *   <li>{@code targets} shows a cluster, a sequencer group and a causal run alike; {@code local} runs their processes on this machine.
+ *   <li>{@code health} judges the answers of a cluster's nodes.
+ *   <li>{@code repl} reads lines, {@code interactive} reads them from a terminal, and {@code render} prints results.
+ * </ul>
  */
 package org.ftqueue.shell;

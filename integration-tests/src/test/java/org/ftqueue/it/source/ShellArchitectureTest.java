@@ -2,6 +2,7 @@ package org.ftqueue.it.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ftqueue.Slow;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,7 @@ class ShellArchitectureTest {
 
     /** What all commands are made of. */
     private static final List<String> BASE =
-            List.of("environment", "health", "render", "repl", "local", "interactive", "invocation");
+            List.of("environment", "health", "render", "repl", "local", "interactive", "invocation", "targets");
 
     /** Rows of the table: a package, and which others of the shell it may import. */
     private static final Map<String, List<String>> MAY_IMPORT = new TreeMap<>(Map.ofEntries(
@@ -32,27 +34,35 @@ class ShellArchitectureTest {
             Map.entry("render", List.of()),
             Map.entry("repl", List.of("environment", "render")),
             Map.entry("local", List.of("environment")),
-            Map.entry("interactive", List.of("environment", "health", "render", "repl")),
+            Map.entry("interactive", List.of("environment", "health", "render", "repl", "targets")),
             Map.entry("load", List.of("environment")),
             Map.entry("invocation", List.of("environment", "render", "local", "load")),
             Map.entry("jobfile", List.of("environment", "render", "invocation")),
-            Map.entry("bench.multicast", List.of("local")),
+            Map.entry("targets", List.of("environment", "health", "render", "local", "invocation")),
             commands("access", "command.cert"),
             commands("backup", "jobfile"),
             commands("batch", "command.queue"),
-            commands("bench", "bench.multicast", "command.sequencer", "load"),
-            commands("causal", "command.causal.client", "command.local"),
-            commands("causal.client"),
+            commands("bench", "load"),
             commands("cert"),
             commands("chat"),
-            commands("clocks"),
-            commands("cluster", "command.doctor"),
+            commands("cluster"),
             commands("completion"),
             commands("definitions", "command.definitions.file", "command.queue"),
             commands("definitions.file", "command.queue"),
             commands("doctor"),
             commands("group", "command.queue"),
             commands("install", "command.cert"),
+            commands("labs"),
+            commands("labs.causal", "command.labs.causal.client", "command.local"),
+            commands("labs.causal.client"),
+            commands("labs.clocks"),
+            commands(
+                    "labs.sequencer",
+                    "command.labs.sequencer.multicast",
+                    "command.cluster",
+                    "command.doctor",
+                    "command.local"),
+            Map.entry("command.labs.sequencer.multicast", List.of("local")),
             commands("load", "load"),
             commands("local", "command.backup", "command.cert", "command.cluster"),
             commands("node", "command.install"),
@@ -61,7 +71,6 @@ class ShellArchitectureTest {
             commands("queue.load", "command.queue.repair", "jobfile"),
             commands("queue.repair"),
             commands("schedule", "command.queue"),
-            commands("sequencer", "command.cluster", "command.local"),
             commands("session"),
             commands("sqs"),
             commands("support", "command.cluster", "command.doctor"),
@@ -70,6 +79,11 @@ class ShellArchitectureTest {
             commands("work", "command.work.route"),
             commands("work.route"),
             commands("worker")));
+
+    /** The types of the labs, and the client's transport to a sequencer group. */
+    private static final Pattern LAB = Pattern.compile(
+            "org\\.ftqueue\\.(lab\\.|ordering\\.sequencer\\.|wire\\.datagram\\.|client\\.(group\\.|MemberProbe)"
+                    + "|node\\.(Sequencer|Group)|(config|observe)\\.(Effective)?(Group|Member|Multicast|Causal|DataCentre|Link)).*");
 
     private static final JavaClasses SHELL = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -110,6 +124,20 @@ class ShellArchitectureTest {
 
     private static boolean allowed(String from, String target) {
         return target.equals(from) || MAY_IMPORT.getOrDefault(from, List.of()).contains(target);
+    }
+
+    @Test
+    void onlyTheCommandsOfTheLabsImportALab() {
+        assertThat(SHELL.stream()
+                        .filter(type -> !type.getName().startsWith(ROOT + "command.labs."))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(dependency -> LAB.matcher(dependency
+                                        .getTargetClass()
+                                        .getBaseComponentType()
+                                        .getName())
+                                .matches())
+                        .map(Dependency::getDescription))
+                .isEmpty();
     }
 
     /** After Ctrl-C the methods of {@link Runtime} throw, which the shell would report as a bug. */

@@ -20,7 +20,6 @@ import org.ftqueue.shell.command.access.InviteCommand;
 import org.ftqueue.shell.command.backup.BackupCommands;
 import org.ftqueue.shell.command.backup.RecoverCommand;
 import org.ftqueue.shell.command.batch.BatchCommands;
-import org.ftqueue.shell.command.bench.BenchCommands;
 import org.ftqueue.shell.command.cert.CertCommands;
 import org.ftqueue.shell.command.chat.ChatCommands;
 import org.ftqueue.shell.command.cluster.ClusterCommands;
@@ -52,6 +51,7 @@ import org.ftqueue.shell.command.worker.WorkerCommands;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.environment.Trait;
+import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
@@ -226,6 +226,9 @@ final class CommandTree {
             command = new CommandLine(type);
             if (command.getCommandSpec().userObject() instanceof ShellCommand leaf) {
                 leaf.addOptions(command.getCommandSpec());
+            }
+            if (parent.getCommandSpec().userObject() instanceof CommandGroup owner) {
+                owner.adopt(command.getCommandSpec());
             }
             FreshFields.keepIn(command.getCommandSpec());
             parent.addSubcommand(command);

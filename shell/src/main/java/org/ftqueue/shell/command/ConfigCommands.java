@@ -1,19 +1,18 @@
 package org.ftqueue.shell.command;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ConfigExample;
 import org.ftqueue.config.EffectiveConfig;
+import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.Setting;
-import org.ftqueue.lab.causal.config.CausalConfigFile;
-import org.ftqueue.lab.causal.config.CausalExample;
-import org.ftqueue.lab.causal.config.EffectiveCausal;
-import org.ftqueue.lab.sequencer.config.EffectiveGroup;
-import org.ftqueue.lab.sequencer.config.GroupConfigFile;
-import org.ftqueue.lab.sequencer.config.GroupExample;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Lab;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
@@ -37,6 +36,29 @@ import picocli.CommandLine.Parameters;
         description = "Create, check and show the configuration of a cluster, a sequencer group or a causal run.")
 @Subcommands({ConfigCommands.Show.class, ConfigCommands.Check.class, ConfigCommands.Example.class})
 final class ConfigCommands extends CommandGroup {
+
+    /** Returns the kind of target that a file describes. A file that describes none counts as a cluster's. */
+    private static TargetKind kindOf(Path file) {
+        return Stream.of(TargetKind.GROUP, TargetKind.RUN)
+                .filter(kind -> kind.isDescribedBy(file))
+                .findFirst()
+                .orElse(TargetKind.CLUSTER);
+    }
+
+    private static Lab.Configuration read(TargetKind kind, Path file, SetOption overrides, Invocation shell) {
+        if (kind != TargetKind.CLUSTER) {
+            return kind.lab(Lab.class).read(file, overrides.forFile(kind, file, shell));
+        }
+        EffectiveConfig cluster = overrides.read(file, shell);
+        ClusterConfig config = cluster.config();
+        return new Lab.Configuration(
+                config.name(),
+                config.nodes().size(),
+                config.nodes().stream().map(NodeConfig::binaryAddress).collect(Collectors.joining(",")),
+                cluster.settings(),
+                () -> Stream.concat(cluster.warnings().stream(), CertificateWarnings.of(config).stream())
+                        .toList());
+    }
 
     /** The file, as an option or as a word. */
     private static final class FileArgument {
@@ -90,16 +112,8 @@ final class ConfigCommands extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) {
             Path path = file.file();
-            return shell.print(TABLE.of("settings", settings(path, shell)));
-        }
-
-        private List<Setting> settings(Path path, Invocation shell) {
-            if (GroupConfigFile.describesGroup(path)) {
-                return overrides.readGroup(path, shell).settings();
-            }
-            return CausalConfigFile.describesDataCentres(path)
-                    ? overrides.readRun(path, shell).settings()
-                    : overrides.read(path, shell).settings();
+            return shell.print(TABLE.of(
+                    "settings", read(kindOf(path), path, overrides, shell).settings()));
         }
     }
 
@@ -121,35 +135,19 @@ final class ConfigCommands extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) {
             Path path = file.file();
-            if (GroupConfigFile.describesGroup(path)) {
-                EffectiveGroup group = overrides.readGroup(path, shell);
-                Field name = Field.notPlain("group", group.config().name());
-                Field members =
-                        Field.notPlain("members", group.config().members().size());
-                tell(shell, group.warnings(), name, members);
-            } else if (CausalConfigFile.describesDataCentres(path)) {
-                EffectiveCausal run = overrides.readRun(path, shell);
-                Field name = Field.notPlain("run", run.config().name());
-                Field dataCentres =
-                        Field.notPlain("dataCentres", run.config().dataCentres().size());
-                tell(shell, run.warnings(), name, dataCentres);
-            } else {
-                EffectiveConfig cluster = overrides.read(path, shell);
-                Field name = Field.notPlain("cluster", cluster.config().name());
-                Field nodes = Field.notPlain("nodes", cluster.config().nodes().size());
-                List<String> warnings = new ArrayList<>(cluster.warnings());
-                warnings.addAll(CertificateWarnings.of(cluster.config()));
-                tell(shell, warnings, name, nodes);
-            }
-            return ExitCode.APPLIED;
-        }
-
-        private void tell(Invocation shell, List<String> warnings, Field name, Field size) {
+            TargetKind kind = kindOf(path);
+            Lab.Configuration config = read(kind, path, overrides, shell);
+            List<String> fields = switch (kind) {
+                case CLUSTER -> List.of("cluster", "nodes");
+                case GROUP -> List.of("group", "members");
+                case RUN -> List.of("run", "dataCentres");
+            };
+            List<String> warnings = config.warnings().get();
             warnings.forEach(warning -> shell.output().remark("warning: " + warning));
-            shell.print(Result.one(
-                    Field.everywhere("file", file.file()),
-                    name,
-                    size,
+            return shell.print(Result.one(
+                    Field.everywhere("file", path),
+                    Field.notPlain(fields.get(0), config.name()),
+                    Field.notPlain(fields.get(1), config.members()),
                     Field.onlyData("warnings", new Cell.Names(warnings)),
                     Field.notPlain("verdict", "good")));
         }
@@ -187,10 +185,12 @@ final class ConfigCommands extends CommandGroup {
             private boolean causal;
 
             String example(int nodes) {
-                if (sequencer) {
-                    return GroupExample.of(nodes);
+                if (!sequencer && !causal) {
+                    return ConfigExample.of(nodes);
                 }
-                return causal ? CausalExample.of(nodes) : ConfigExample.of(nodes);
+                return (sequencer ? TargetKind.GROUP : TargetKind.RUN)
+                        .lab(Lab.class)
+                        .example(nodes);
             }
         }
 

@@ -121,7 +121,7 @@ final class ConsoleCommand extends ShellCommand {
     }
 
     private static List<Console> ofAnswers(Invocation shell) {
-        boolean tls = shell.raftCluster("'console'").nodes().get(0).tls().isPresent();
+        boolean tls = shell.clusterFor("'console'").nodes().get(0).tls().isPresent();
         ClusterView view = shell.view();
         if (view.answering().isEmpty()) {
             throw new Failure(ExitCode.UNAVAILABLE, "no node answers: " + String.join(", ", view.notAnswering()));

@@ -13,11 +13,10 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.config.Overrides;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.text.ShellWord;
-import org.ftqueue.lab.sequencer.config.GroupConfig;
-import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.offline.StoredClusterId;
 import org.ftqueue.tls.AccessKey;
@@ -31,7 +30,7 @@ import org.ftqueue.tls.TlsFiles;
  *
  * @param nodes  binary addresses of its nodes, or members of a sequencer group, at least one
  * @param config what the file says, when the choice was the directory of a cluster
- * @param group  what the file says, when the choice was the directory of a sequencer group
+ * @param allMembers whether {@code nodes} are all members of a sequencer group, in the order of their ids
  * @param title  what people call it, if that is known before it answers
  * @param context what gave the addresses and the identity, when the choice was a context without a directory
  */
@@ -39,7 +38,7 @@ public record ClusterChoice(
         Source source,
         List<NodeAddress> nodes,
         Optional<ClusterConfig> config,
-        Optional<GroupConfig> group,
+        boolean allMembers,
         Optional<String> title,
         Optional<Context> context) {
 
@@ -66,9 +65,6 @@ public record ClusterChoice(
 
     /** Holds a cluster's configuration in its directory. */
     public static final String FILE = "cluster.yaml";
-
-    /** Holds a sequencer group's. */
-    public static final String GROUP_FILE = "group.yaml";
 
     /** Is in the directory of a cluster that {@code ftq local start} made, once a leader has served, and in that of a local group. */
     public static final String FOUNDED_FILE = "founded";
@@ -102,12 +98,17 @@ public record ClusterChoice(
 
     /** Of a Raft cluster, or of addresses alone. */
     public ClusterChoice(Source source, List<NodeAddress> nodes, Optional<ClusterConfig> config) {
-        this(source, nodes, config, Optional.empty(), Optional.empty(), Optional.empty());
+        this(source, nodes, config, false, Optional.empty(), Optional.empty());
     }
 
-    /** Whether it is a sequencer group. */
-    public boolean isGroup() {
-        return nodes.get(0).protocol() == NodeAddress.Protocol.UDP;
+    /** Returns the kind of target at these addresses: a Raft cluster or a sequencer group. */
+    public TargetKind kind() {
+        return nodes.get(0).protocol() == NodeAddress.Protocol.UDP ? TargetKind.GROUP : TargetKind.CLUSTER;
+    }
+
+    /** Returns whether the target has a cluster id and knows its users. A sequencer group has neither. */
+    public boolean hasIdentities() {
+        return kind() == TargetKind.CLUSTER;
     }
 
     /** Returns the cluster of a command with these options, or throws a {@link Failure}. Reads files. */
@@ -148,8 +149,7 @@ public record ClusterChoice(
     /** Returns the cluster of a context, reached as its identity. Reads files. */
     public static ClusterChoice of(Source source, Context context) {
         Optional<String> title = context.name().or(() -> context.content().get(ContextFile.Key.CLUSTER));
-        return new ClusterChoice(
-                source, context.nodes(), Optional.empty(), Optional.empty(), title, Optional.of(context));
+        return new ClusterChoice(source, context.nodes(), Optional.empty(), false, title, Optional.of(context));
     }
 
     private static ClusterChoice ofAddresses(Source source, String name, String text) {
@@ -161,11 +161,13 @@ public record ClusterChoice(
     }
 
     private static ClusterChoice ofDirectory(Source source, Path directory, String name, FileVersions files) {
-        Path group = directory.resolve(GROUP_FILE);
+        Path group = TargetKind.GROUP.fileIn(directory);
         files.add(group);
         if (Files.exists(group)) {
-            GroupConfig config = GroupConfigFile.read(group);
-            return ofGroup(source, config).called(title(config.name(), directory));
+            Lab.Configuration config = TargetKind.GROUP.lab(Lab.class).read(group, Overrides.NONE);
+            List<NodeAddress> members = NodeAddress.parseList(config.address());
+            Optional<String> title = Optional.of(title(config.name(), directory));
+            return new ClusterChoice(source, members, Optional.empty(), true, title, Optional.empty());
         }
         Path file = directory.resolve(FILE);
         files.add(file);
@@ -221,7 +223,7 @@ public record ClusterChoice(
      * counts more than a certificate that was named no more clearly.
      */
     public ClusterChoice as(Credentials options, Environment environment) {
-        if (isGroup() || (context.isPresent() && options.isEmpty())) {
+        if (!hasIdentities() || (context.isPresent() && options.isEmpty())) {
             return this;
         }
         Optional<Tls> own = nodes.get(0).tls();
@@ -310,14 +312,14 @@ public record ClusterChoice(
             Tls read = identity.read();
             Optional<Tls> tls = Optional.of(clusterName.isPresent() ? read.inCluster(clusterName.get()) : read);
             List<NodeAddress> secured = nodes.stream().map(node -> node.as(tls)).toList();
-            return new ClusterChoice(source, secured, config, group, title, context);
+            return new ClusterChoice(source, secured, config, allMembers, title, context);
         } catch (IOException e) {
             throw Failure.configuration(e.getMessage());
         }
     }
 
     private ClusterChoice called(String name) {
-        return new ClusterChoice(source, nodes, config, group, Optional.of(name), context);
+        return new ClusterChoice(source, nodes, config, allMembers, Optional.of(name), context);
     }
 
     /** Two clusters may have the same name, and two directories too. */
@@ -355,15 +357,5 @@ public record ClusterChoice(
                 .path()
                 .map(directory -> PemSource.file(directory.resolve(USER + ".pem")))
                 .map(own -> new TlsFiles(own, Optional.empty(), tls.files().authority()));
-    }
-
-    public static ClusterChoice ofGroup(Source source, GroupConfig config) {
-        return new ClusterChoice(
-                source,
-                NodeAddress.parseList(config.address()),
-                Optional.empty(),
-                Optional.of(config),
-                Optional.empty(),
-                Optional.empty());
     }
 }

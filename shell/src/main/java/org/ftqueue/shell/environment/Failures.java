@@ -17,8 +17,6 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.config.ConfigException;
 import org.ftqueue.env.AddressMissingException;
-import org.ftqueue.lab.causal.node.DataCentreException;
-import org.ftqueue.lab.causal.record.RecordException;
 import org.ftqueue.node.NodeStartException;
 
 /** The one place where outcomes and exceptions become exit codes and lines. */
@@ -49,10 +47,7 @@ public final class Failures {
             // A supervisor starts the node again after this code, and not after the next.
             return new Failure(ExitCode.UNAVAILABLE, thrown.getMessage(), Optional.empty(), thrown);
         }
-        if (thrown instanceof ConfigException
-                || thrown instanceof NodeStartException
-                || thrown instanceof DataCentreException
-                || thrown instanceof RecordException) {
+        if (thrown instanceof ConfigException || thrown instanceof NodeStartException) {
             return new Failure(ExitCode.CONFIGURATION, thrown.getMessage(), Optional.empty(), thrown);
         }
         // Shutdown hooks close things that a command still uses, as JLine does with the terminal.
@@ -65,6 +60,9 @@ public final class Failures {
         }
         if (thrown instanceof IOException file) {
             return new Failure(ExitCode.CONFIGURATION, fileLine(file), Optional.empty(), thrown);
+        }
+        if (TargetKind.RUN.lab(Lab.class).isConfigurationError(thrown)) {
+            return new Failure(ExitCode.CONFIGURATION, thrown.getMessage(), Optional.empty(), thrown);
         }
         String line = "this is a bug in ftq, please report it: " + thrown + " (--debug shows where)";
         return new Failure(ExitCode.BUG, line, Optional.empty(), thrown);

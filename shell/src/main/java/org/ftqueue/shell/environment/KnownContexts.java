@@ -327,8 +327,8 @@ public final class KnownContexts {
 
     private boolean exists(ClusterPlace place) {
         return place.directory()
-                .map(directory -> Files.exists(directory.resolve(ClusterChoice.FILE))
-                        || Files.exists(directory.resolve(ClusterChoice.GROUP_FILE)))
+                .map(directory ->
+                        Files.exists(directory.resolve(ClusterChoice.FILE)) || TargetKind.GROUP.isIn(directory))
                 .or(() -> place.context().map(name -> Files.exists(fileOf(name))))
                 .orElseGet(place::isAddresses);
     }

@@ -14,7 +14,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.ConfigException;
-import org.ftqueue.lab.sequencer.config.GroupConfigFile;
+import org.ftqueue.config.Overrides;
 import org.ftqueue.tls.PemSource;
 
 /**
@@ -41,16 +41,18 @@ final class ResolvedCluster {
     }
 
     private static List<String> lines(Path directory) {
-        Path group = directory.resolve(ClusterChoice.GROUP_FILE);
-        boolean isGroup = Files.exists(group);
-        Path file = isGroup ? group : directory.resolve(ClusterChoice.FILE);
+        TargetKind kind = TargetKind.GROUP.isIn(directory) ? TargetKind.GROUP : TargetKind.CLUSTER;
+        Path file = kind.fileIn(directory);
         try {
             // The checksum comes first: an edit during the read then makes it outdated.
             List<String> lines = new ArrayList<>(List.of("file\t" + file, "sha256\t" + sha256(file)));
             lines.addAll(
-                    isGroup
-                            ? List.of("addresses\t" + GroupConfigFile.read(file).address())
-                            : lines(ClusterConfigFile.read(file)));
+                    kind == TargetKind.CLUSTER
+                            ? lines(ClusterConfigFile.read(file))
+                            : List.of("addresses\t"
+                                    + kind.lab(Lab.class)
+                                            .read(file, Overrides.NONE)
+                                            .address()));
             return lines.stream().anyMatch(line -> line.contains("\n") || line.contains("\r")) ? List.of() : lines;
         } catch (IOException | ConfigException unreadable) {
             // The next command that uses the cluster reports it.

@@ -32,7 +32,7 @@ public final class BriefLook {
         List<ClusterSnapshot.Queue> queues = new ArrayList<>();
         List<String> users = new ArrayList<>();
         try (FtqClient client = connect(cluster)) {
-            if (!cluster.isGroup()) {
+            if (cluster.hasIdentities()) {
                 users.addAll(Listings.users(client, FOR_WORDS.toNanos()));
             }
             Listings.queues(client, FOR_WORDS.toNanos(), queues::add);

@@ -4,15 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
-import org.ftqueue.internal.cluster.NodeStatus;
-import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.health.Availability;
 import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.health.NodeHealth;
+import org.ftqueue.shell.targets.LabView;
+import org.ftqueue.shell.targets.RaftView;
+import org.ftqueue.shell.targets.TargetView;
 
 /**
  * What the shell knows of its cluster between two commands; may be a second old.
@@ -95,38 +97,29 @@ public record ClusterSnapshot(
 
     /** Looks at the cluster or group, but not for its queues. */
     public static ClusterSnapshot look(ClusterChoice choice, Duration patience) {
-        return choice.isGroup()
-                ? of(choice, groupView(choice, patience), List.of())
-                : of(choice, clusterView(choice, patience), List.of(), List.of());
+        return of(choice, view(choice, patience));
     }
 
     /** That nobody answers is more often late than true on a busy machine, so it is believed the second time. */
-    static ClusterView clusterView(ClusterChoice choice, Duration patience) {
-        ClusterView view = ClusterView.of(choice, patience);
-        return view.answering().isEmpty() ? ClusterView.of(choice, patience.multipliedBy(SECOND_LOOK)) : view;
+    static TargetView view(ClusterChoice choice, Duration patience) {
+        TargetView view = TargetView.of(choice, patience);
+        return view.answers() ? view : TargetView.of(choice, patience.multipliedBy(SECOND_LOOK));
     }
 
-    /** As {@link #clusterView}. */
-    static GroupView groupView(ClusterChoice choice, Duration patience) {
-        GroupView view = GroupView.of(choice, patience);
-        return view.answering().isEmpty() ? GroupView.of(choice, patience.multipliedBy(SECOND_LOOK)) : view;
-    }
-
-    static ClusterSnapshot of(ClusterChoice choice, GroupView view, List<Queue> queues) {
-        boolean running = view.availability() == GroupView.Availability.RUNNING;
-        String count = view.answering().size() + " of " + view.members().size();
+    /** Returns a snapshot without queues and users. */
+    static ClusterSnapshot of(ClusterChoice choice, TargetView view) {
+        if (!(view instanceof LabView lab)) {
+            return of(choice, ((RaftView) view).nodes(), List.of(), List.of());
+        }
         return new ClusterSnapshot(
-                Optional.of(choice.title(view.name())),
+                Optional.of(choice.title(lab.name())),
                 Optional.empty(),
                 Availability.UNREACHABLE,
                 List.of(),
-                view.members().stream()
-                        .map(member -> member.address().toString())
-                        .toList(),
-                queues,
+                lab.addresses().stream().map(NodeAddress::toString).toList(),
                 List.of(),
-                Optional.of(new GroupState(
-                        running ? count : "(" + view.availability().words() + ")", running)));
+                List.of(),
+                Optional.of(new GroupState(lab.prompt(), lab.isRunning())));
     }
 
     /** What a file says of a cluster that was not asked. */
@@ -143,16 +136,6 @@ public record ClusterSnapshot(
 
     ClusterSnapshot with(List<Queue> seenQueues, List<String> seenUsers) {
         return new ClusterSnapshot(name, leader, availability, nodes, addresses, seenQueues, seenUsers, group);
-    }
-
-    /** How far the cluster has got, as far as one can see. */
-    static long progress(ClusterView view) {
-        return view.furthest().map(NodeStatus::appliedIndex).orElse(-1L);
-    }
-
-    /** As {@link #progress(ClusterView)}. */
-    static long progress(GroupView view) {
-        return view.furthest().map(report -> report.protocol().nextDelivered()).orElse(-1L);
     }
 
     /**

@@ -11,9 +11,8 @@ import java.util.function.Supplier;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.targets.TargetView;
 
 /**
  * Looks at the cluster once a second on a thread of its own. Reading what it saw never waits; that it saw nothing is
@@ -94,16 +93,9 @@ final class LiveGlance implements AutoCloseable {
     private ClusterSnapshot glance() throws InterruptedException {
         try {
             ClusterChoice cluster = choice.get();
-            if (cluster.isGroup()) {
-                GroupView view = ClusterSnapshot.groupView(cluster, PATIENCE);
-                return ClusterSnapshot.of(
-                        cluster,
-                        view,
-                        words(cluster, ClusterSnapshot.progress(view)).queues());
-            }
-            ClusterView view = ClusterSnapshot.clusterView(cluster, PATIENCE);
-            Words words = words(cluster, ClusterSnapshot.progress(view));
-            return ClusterSnapshot.of(cluster, view, words.queues(), words.users());
+            TargetView view = ClusterSnapshot.view(cluster, PATIENCE);
+            Words words = words(cluster, view.progress());
+            return ClusterSnapshot.of(cluster, view).with(words.queues(), words.users());
         } catch (RuntimeException none) {
             // No cluster, or a file of it that cannot be read; a command would say why.
             return ClusterSnapshot.NO_CLUSTER;
@@ -128,7 +120,7 @@ final class LiveGlance implements AutoCloseable {
             List<ClusterSnapshot.Queue> queues = new ArrayList<>();
             Listings.queues(client.orElseThrow(), FOR_LISTING.toNanos(), queues::add);
             List<String> users =
-                    cluster.isGroup() ? List.of() : Listings.users(client.orElseThrow(), FOR_LISTING.toNanos());
+                    cluster.hasIdentities() ? Listings.users(client.orElseThrow(), FOR_LISTING.toNanos()) : List.of();
             listedAt = progress;
             return new Words(queues, users);
         } catch (ExecutionException | TimeoutException | RuntimeException later) {

@@ -10,6 +10,9 @@ public abstract class CommandGroup implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    /** Completes the declaration of a subcommand that several groups share. Called once for each subcommand, before parsing. */
+    public void adopt(CommandSpec subcommand) {}
+
     @Override
     public final Integer call() {
         spec.commandLine().usage(spec.commandLine().getErr());

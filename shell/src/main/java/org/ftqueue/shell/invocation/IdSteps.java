@@ -1,6 +1,7 @@
 package org.ftqueue.shell.invocation;
 
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ftqueue.api.ItemId;
@@ -19,8 +20,9 @@ public final class IdSteps {
      *
      * @param command makes the request for some ids
      */
-    public static int mostIds(Function<List<ItemId>, QueueCommand> command, Invocation shell, Operations operations) {
-        return shell.cluster().isGroup() ? mostIds(command, operations.maxCommandBytes()) : QueueCommand.MAX_IDS;
+    public static int mostIds(Function<List<ItemId>, QueueCommand> command, Operations operations) {
+        OptionalInt limit = operations.datagramLimit();
+        return limit.isPresent() ? mostIds(command, limit.getAsInt()) : QueueCommand.MAX_IDS;
     }
 
     /** Returns how many ids a request of so many bytes carries; at least 1. */

@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterReference;
@@ -30,6 +29,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.LearnedMembers;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.environment.PipedInput;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.render.Format;
@@ -162,13 +162,13 @@ public record Invocation(
     }
 
     /**
-     * The cluster, for what a sequencer group does not have.
+     * Returns the cluster for a feature that only Raft clusters have. Throws a {@link Failure} if commands go to another kind of target.
      *
-     * @param what as the failure names it, followed by what it needs
+     * @param what the feature, as the failure names it
      */
-    public ClusterChoice raftCluster(String what) {
+    public ClusterChoice clusterFor(String what) {
         ClusterChoice cluster = cluster();
-        if (cluster.isGroup()) {
+        if (cluster.kind() != TargetKind.CLUSTER) {
             throw Failure.usage(what + " needs a Raft cluster, and " + NodeAddress.join(cluster.nodes())
                     + " is a sequencer group, which orders queues only; 'ftq sequencer status' shows its members");
         }
@@ -180,7 +180,7 @@ public record Invocation(
      * when the deadline has passed, because on a busy machine it is more often late than true.
      */
     public ClusterView view() {
-        ClusterChoice cluster = raftCluster("this command");
+        ClusterChoice cluster = clusterFor("this command");
         ClusterView seen = look(
                 limit -> ClusterView.of(cluster, limit),
                 view -> view.answering().isEmpty());
@@ -195,14 +195,8 @@ public record Invocation(
         return seen;
     }
 
-    /** How the members of a group answer, with the same patience. */
-    public GroupView groupView() {
-        ClusterChoice cluster = cluster();
-        return look(
-                limit -> GroupView.of(cluster, limit), view -> view.answering().isEmpty());
-    }
-
-    private <V> V look(Function<Duration, V> look, Predicate<V> silent) {
+    /** Asks members with the timeouts of {@link #view}: for a second, and then until the deadline if all were silent. */
+    public <V> V look(Function<Duration, V> look, Predicate<V> silent) {
         V view = look.apply(patience());
         return silent.test(view) && NODE_PATIENCE.compareTo(deadline()) < 0
                 ? look.apply(deadline().minus(NODE_PATIENCE))
@@ -241,7 +235,7 @@ public record Invocation(
     }
 
     private NodeAddress address(NodeName node) {
-        raftCluster("--only");
+        clusterFor("--only");
         NodeId id = NodeRoles.of(this).find(node);
         options.only(id);
         List<ClusterView.Member> members = view().members();

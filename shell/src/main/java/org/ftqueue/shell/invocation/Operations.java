@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.environment.ShutdownHook;
 import org.ftqueue.shell.environment.StandardOutput;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
@@ -41,7 +43,7 @@ public final class Operations {
 
     private final Invocation shell;
     private final FtqClient client;
-    private final boolean toGroup;
+    private final boolean overDatagrams;
     private final Thread onInterrupt = new Thread(this::endBecauseOfInterrupt, "interrupted");
     private final boolean inPartialWork;
     private volatile boolean interrupted;
@@ -58,12 +60,15 @@ public final class Operations {
         this.shell = shell;
         ClusterChoice cluster = shell.cluster();
         this.client = shell.client(cluster);
-        this.toGroup = cluster.isGroup();
+        this.overDatagrams = cluster.kind() == TargetKind.GROUP;
     }
 
-    /** Returns whether the requests go to a sequencer group. */
-    public boolean toGroup() {
-        return toGroup;
+    /**
+     * Returns the size in bytes of the longest command, if each must fit into a datagram. Blocks until the target has told that size.
+     * Empty for a connection, which carries every valid command.
+     */
+    public OptionalInt datagramLimit() {
+        return overDatagrams ? OptionalInt.of(maxCommandBytes()) : OptionalInt.empty();
     }
 
     /** An applied operation; {@code request} is empty for reads. */
@@ -224,7 +229,7 @@ public final class Operations {
     }
 
     /** The longest command that can be sent. */
-    public int maxCommandBytes() {
+    private int maxCommandBytes() {
         shell.clients().usesSession(client);
         try {
             return client.maxCommandBytes().get();

@@ -7,14 +7,12 @@ import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
+import org.ftqueue.config.ConfigException;
 import org.ftqueue.config.EffectiveConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.Overrides;
-import org.ftqueue.lab.causal.config.CausalConfigFile;
-import org.ftqueue.lab.causal.config.EffectiveCausal;
-import org.ftqueue.lab.sequencer.config.EffectiveGroup;
-import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import picocli.CommandLine.Option;
 
 /** {@code --set}, for the commands that a cluster's file is given to. */
@@ -37,23 +35,19 @@ public final class SetOption {
 
     /** The file of a Raft cluster with what flags and variables say instead. */
     public EffectiveConfig read(Path file, Invocation shell) {
-        refuseGroup(file);
-        refuseDataCentres(file);
-        return ClusterConfigFile.read(file, overrides(shell));
+        try {
+            return ClusterConfigFile.read(file, overrides(shell));
+        } catch (ConfigException invalid) {
+            // The file of a lab is never valid for a cluster, so a valid one loads no lab.
+            refuseOthers(TargetKind.CLUSTER, file);
+            throw invalid;
+        }
     }
 
-    /** The file of a sequencer group, likewise. */
-    public EffectiveGroup readGroup(Path file, Invocation shell) {
-        refuseCluster(file);
-        refuseDataCentres(file);
-        return GroupConfigFile.read(file, overrides(shell));
-    }
-
-    /** The file of a run of causal data centres, likewise. */
-    public EffectiveCausal readRun(Path file, Invocation shell) {
-        refuseCluster(file);
-        refuseGroup(file);
-        return CausalConfigFile.read(file, overrides(shell));
+    /** Returns what flags and variables say instead of a lab's file. Throws a {@link Failure} if the file is of another kind. */
+    public Overrides forFile(TargetKind kind, Path file, Invocation shell) {
+        refuseOthers(kind, file);
+        return overrides(shell);
     }
 
     /** The node, or a failure that says which there are. */
@@ -63,21 +57,16 @@ public final class SetOption {
                         + config.nodes().stream().map(node -> node.id().value()).collect(Collectors.joining(", "))));
     }
 
-    private static void refuseCluster(Path file) {
-        if (ClusterConfigFile.describesCluster(file)) {
-            throw Failure.configuration(file + " describes a Raft cluster; 'ftq node start' runs its nodes");
-        }
-    }
-
-    private static void refuseGroup(Path file) {
-        if (GroupConfigFile.describesGroup(file)) {
-            throw Failure.configuration(file + " describes a sequencer group; 'ftq sequencer start' runs its members");
-        }
-    }
-
-    private static void refuseDataCentres(Path file) {
-        if (CausalConfigFile.describesDataCentres(file)) {
-            throw Failure.configuration(file + " describes causal data centres; 'ftq causal start' runs them");
+    private static void refuseOthers(TargetKind wanted, Path file) {
+        for (TargetKind kind : TargetKind.values()) {
+            if (kind != wanted && kind.isDescribedBy(file)) {
+                throw Failure.configuration(file + " describes "
+                        + switch (kind) {
+                            case CLUSTER -> "a Raft cluster; 'ftq node start' runs its nodes";
+                            case GROUP -> "a sequencer group; 'ftq sequencer start' runs its members";
+                            case RUN -> "causal data centres; 'ftq causal start' runs them";
+                        });
+            }
         }
     }
 

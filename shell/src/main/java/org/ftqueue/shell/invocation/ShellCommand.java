@@ -30,6 +30,11 @@ public abstract class ShellCommand implements Callable<Integer> {
         return Optional.empty();
     }
 
+    /** Returns the declaration of this command, with its place in the tree. */
+    protected final CommandSpec spec() {
+        return spec;
+    }
+
     /** Returns what the process tells its caller. */
     protected abstract ExitCode run(Invocation shell) throws Exception;
 

@@ -24,7 +24,7 @@ public final class FreePorts {
     private FreePorts() {}
 
     /** @param random where to look first, so that two clusters being made at once rarely meet */
-    static List<Integer> find(int count, RandomGenerator random) {
+    public static List<Integer> find(int count, RandomGenerator random) {
         return find(count, random, FreePorts::isFree);
     }
 

@@ -21,11 +21,11 @@ import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.offline.StoredClusterId;
-import org.ftqueue.shell.command.labs.sequencer.LocalGroup;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 
 /** A cluster whose nodes are processes of this machine. */
 public final class LocalCluster extends LocalProcesses<NodeId> {
@@ -33,7 +33,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
     private final ClusterConfig config;
 
     private LocalCluster(LocalDirectory directory, ClusterConfig config) {
-        super(directory.root());
+        super(TargetKind.CLUSTER, "node", directory.root());
         this.directory = directory;
         this.config = config;
     }
@@ -44,7 +44,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
 
     public static LocalCluster open(LocalDirectory directory) {
         if (!existsIn(directory)) {
-            if (LocalGroup.existsIn(directory.root())) {
+            if (TargetKind.GROUP.isIn(directory.root())) {
                 throw Failure.configuration(directory.root()
                         + " holds a sequencer group, not a Raft cluster; its commands are those of 'ftq sequencer'");
             }
@@ -69,7 +69,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
     }
 
     @Override
-    String name(NodeId id) {
+    public String name(NodeId id) {
         return id.value();
     }
 
@@ -81,13 +81,9 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
         return ClusterView.of(choice(), PROBE_TIMEOUT);
     }
 
-    /** Starts those of the nodes that have no process, and returns them. */
-    public Map<NodeId, Process> startDead(List<NodeId> ids, Environment environment) throws IOException {
-        return startDead(
-                ids,
-                id -> arguments(id, !directory.founded() && directory.isNew(id) ? List.of("--bootstrap") : List.of()),
-                "another 'ftq local' is starting nodes",
-                environment);
+    @Override
+    protected List<String> arguments(NodeId id) {
+        return arguments(id, !directory.founded() && directory.isNew(id) ? List.of("--bootstrap") : List.of());
     }
 
     /**
@@ -137,7 +133,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
 
     /** Starts a node that the file knows and the cluster does not; returns when it waits to be added. */
     public void startJoining(NodeId id, Environment environment) throws IOException, InterruptedException {
-        Process started = process(id).start(arguments(id, List.of("--join")), environment);
+        Process started = process(id).start(arguments(id, List.of("--join")), this::isSetting, environment);
         await(
                 Map.of(id, started),
                 late -> NodeProbe.status(address(id), PROBE_TIMEOUT)

@@ -10,12 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.env.ChildProcesses;
-import org.ftqueue.lab.causal.config.CausalConfigFile;
-import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -83,7 +81,7 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
      *
      * @param arguments of {@code ftq}
      */
-    Process start(List<String> arguments, Environment environment) throws IOException {
+    Process start(List<String> arguments, Predicate<String> isSetting, Environment environment) throws IOException {
         Path home = environment
                 .home()
                 .orElseThrow(() -> Failure.configuration("processes are started by the distribution's bin/ftq only"));
@@ -101,11 +99,7 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().put("FTQ_PROFILE", "local");
         // What is meant for another cluster must not reach this one: its file alone says where its data and ports are.
-        builder.environment()
-                .keySet()
-                .removeIf(name -> ClusterConfigFile.isVariable(name)
-                        || GroupConfigFile.isVariable(name)
-                        || CausalConfigFile.isVariable(name));
+        builder.environment().keySet().removeIf(isSetting);
         if (TemporaryDirectory.holds(pidFile)) {
             Lifeline.attach(builder);
         }

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.ftqueue.config.Overrides;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 
 /**
  * Processes of this machine that belong together and share a directory: the nodes of a cluster, for example.
@@ -25,16 +27,21 @@ import org.ftqueue.shell.environment.Failure;
  */
 public abstract class LocalProcesses<I> {
     /** For an answer of one of them, which is not far. The first connection with TLS takes a while on a busy machine. */
-    static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    protected static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** Several JVMs start at once, perhaps on a small machine that has other things to do. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final Duration BETWEEN_PROBES = Duration.ofMillis(50);
 
+    private final TargetKind kind;
+    private final String noun;
     private final Path root;
 
-    LocalProcesses(Path root) {
+    /** @param noun what one of them is called, such as "node" */
+    protected LocalProcesses(TargetKind kind, String noun, Path root) {
+        this.kind = kind;
+        this.noun = noun;
         this.root = root;
     }
 
@@ -49,6 +56,10 @@ public abstract class LocalProcesses<I> {
         return directory.toRealPath();
     }
 
+    public final String noun() {
+        return noun;
+    }
+
     public final Path root() {
         return root;
     }
@@ -59,7 +70,17 @@ public abstract class LocalProcesses<I> {
     public abstract LocalProcess process(I id);
 
     /** As messages have it. */
-    abstract String name(I id);
+    public String name(I id) {
+        return noun + " " + id;
+    }
+
+    /** Returns the arguments of {@code ftq} that run one of them. */
+    protected abstract List<String> arguments(I id);
+
+    /** Returns whether an environment variable would override their configuration file. They do not inherit such a variable. */
+    protected boolean isSetting(String variable) {
+        return Overrides.isVariable(variable);
+    }
 
     /** Those whose processes exist. */
     public final List<I> running() {
@@ -73,32 +94,49 @@ public abstract class LocalProcesses<I> {
         return LogTail.of(process(id).log(), lines);
     }
 
-    /**
-     * Starts those that have no process, and returns them.
-     *
-     * @param arguments of {@code ftq}, for each
-     * @param busy      what to say if another command is starting some
-     */
-    final Map<I, Process> startDead(
-            List<I> ids, Function<I, List<String>> arguments, String busy, Environment environment) throws IOException {
+    /** Starts those that have no process, and returns them. */
+    public final Map<I, Process> startDead(List<I> ids, Environment environment) throws IOException {
+        return startDead(ids, List.of(), environment);
+    }
+
+    /** Does the same, with more arguments for each. */
+    protected final Map<I, Process> startDead(List<I> ids, List<String> more, Environment environment)
+            throws IOException {
         try (FileChannel channel =
                         FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock()) {
             if (lock == null) {
-                throw Failure.configuration(busy + " in " + root);
+                throw busy();
             }
             Map<I, Process> started = new LinkedHashMap<>();
             for (I id : ids) {
                 if (process(id).state() == LocalProcess.State.DEAD) {
-                    started.put(id, process(id).start(arguments.apply(id), environment));
+                    List<String> all =
+                            Stream.concat(arguments(id).stream(), more.stream()).toList();
+                    started.put(id, process(id).start(all, this::isSetting, environment));
                 }
             }
             return started;
         }
     }
 
+    /** Returns the error for a start while another command starts some of them. */
+    protected final Failure busy() {
+        return Failure.configuration("another '" + kind.localCommand() + "' is starting " + noun + "s in " + root);
+    }
+
+    /** Stops one of them if it runs, and starts it again. Does not wait until it answers. */
+    public final Process restart(I id, Environment environment) throws IOException, InterruptedException {
+        stop(List.of(id));
+        Process started = startDead(List.of(id), environment).get(id);
+        if (started == null) {
+            throw new Failure(ExitCode.REJECTED, name(id) + " was started by another command at the same time");
+        }
+        return started;
+    }
+
     /** Looks for what is awaited; when time is up, it may be content with less. */
-    interface Look<V> {
+    protected interface Look<V> {
         Optional<V> at(boolean late) throws IOException;
     }
 
@@ -109,7 +147,7 @@ public abstract class LocalProcesses<I> {
      * @param more    and what to say of it then
      * @throws Failure if it does not come in time, or one of the processes ends
      */
-    final <V> V await(Map<I, Process> started, Look<V> look, String missing, Supplier<String> more)
+    protected final <V> V await(Map<I, Process> started, Look<V> look, String missing, Supplier<String> more)
             throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -137,7 +175,7 @@ public abstract class LocalProcesses<I> {
     }
 
     /** For {@link #await}. */
-    final String whereLogsAre() {
+    protected final String whereLogsAre() {
         return "the logs are in " + root;
     }
 

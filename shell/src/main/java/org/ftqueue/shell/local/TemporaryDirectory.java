@@ -15,11 +15,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.node.HaltFile;
-import org.ftqueue.shell.command.labs.causal.LocalRun;
-import org.ftqueue.shell.command.labs.sequencer.LocalGroup;
-import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 
 /**
  * The directory of a cluster, group or run that must not outlive this process. Thread-safe.
@@ -121,7 +119,8 @@ public final class TemporaryDirectory {
     private static void kill(Path root) throws IOException, InterruptedException {
         List<LocalProcess> killed = new ArrayList<>();
         for (Path own : entries(root)) {
-            for (Path file : List.of(root.resolve(ClusterChoice.FILE), LocalGroup.file(root), LocalRun.file(root))) {
+            for (TargetKind kind : TargetKind.values()) {
+                Path file = kind.fileIn(root);
                 LocalProcess process = new LocalProcess(own.resolve("pid"), own, List.of(file.toString()));
                 if (process.pid().isPresent()) {
                     process.send(LocalProcess.Signal.KILL);

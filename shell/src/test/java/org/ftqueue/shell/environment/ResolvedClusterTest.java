@@ -47,9 +47,9 @@ class ResolvedClusterTest {
 
     @Test
     void aGroupIsResolved() throws IOException {
-        use("g", ClusterChoice.GROUP_FILE, Files.readString(Path.of("../conf/sequencer-3.yaml")));
-        String address = GroupConfigFile.read(home.resolve("g").resolve(ClusterChoice.GROUP_FILE))
-                .address();
+        use("g", "group.yaml", Files.readString(Path.of("../conf/sequencer-3.yaml")));
+        String address =
+                GroupConfigFile.read(home.resolve("g").resolve("group.yaml")).address();
         assertThat(found()).isEqualTo(NodeAddress.parseList(address));
     }
 

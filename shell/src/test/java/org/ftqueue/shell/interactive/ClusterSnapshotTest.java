@@ -77,7 +77,7 @@ class ClusterSnapshotTest {
                 ClusterChoice.Source.CONNECT_OPTION,
                 view.members().stream().map(GroupView.Member::address).toList(),
                 Optional.empty());
-        return ClusterSnapshot.of(choice, view, List.of());
+        return ClusterSnapshot.of(choice, view);
     }
 
     private static ClusterSnapshot glance(Optional<ClusterSnapshot.Leader> leader, Availability availability) {

@@ -87,7 +87,7 @@ public final class InviteCommand extends ShellCommand {
         List<AccessGrant> grants = grants(shell);
         InvitationFiles files = new InvitationFiles(file, role == Role.MONITOR);
         files.requirePlace();
-        Tls tls = shell.raftCluster("'ftq invite'")
+        Tls tls = shell.clusterFor("'ftq invite'")
                 .nodes()
                 .get(0)
                 .tls()

@@ -58,7 +58,7 @@ final class BackupCreate extends ShellCommand {
 
     @Override
     protected ExitCode run(Invocation shell) {
-        shell.raftCluster("'backup create'");
+        shell.clusterFor("'backup create'");
         if (keep == null) {
             requireWritable();
         } else if (keep < 1) {

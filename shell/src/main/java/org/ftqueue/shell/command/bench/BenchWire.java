@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "Needs a built source checkout; same as 'integration-tests/bench wire'."
         },
         footer = {"", "Examples:", "  ftq bench wire          half an hour", "  ftq bench wire 1 1      a few minutes"})
-final class BenchWire extends ShellCommand {
+public final class BenchWire extends ShellCommand {
     private static final String PROGRAM = "integration-tests/bench";
 
     @Parameters(

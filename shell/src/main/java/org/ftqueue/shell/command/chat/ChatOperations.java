@@ -74,7 +74,7 @@ final class ChatOperations {
 
     /** The cluster that holds the accounts. */
     static ClusterChoice requireRaft(Invocation shell) {
-        return shell.raftCluster("chat");
+        return shell.clusterFor("chat");
     }
 
     /** @throws Failure if it was not applied; without a request to ask again with */

@@ -46,7 +46,7 @@ public final class ClusterCommands extends CommandGroup {
     static final class Status extends ReadingCommand {
         @Override
         protected ExitCode run(Invocation shell) {
-            shell.raftCluster("'cluster status'");
+            shell.clusterFor("'cluster status'");
             ClusterView view = shell.view();
             shell.print(NodeTable.ask(view));
             StatusRemarks.cutOff(Health.of(view), shell.output());

@@ -45,7 +45,7 @@ final class ClusterHealth extends ReadingCommand {
 
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
-        shell.raftCluster("'cluster health'");
+        shell.clusterFor("'cluster health'");
         long startNanos = System.nanoTime();
         boolean quorum = strictReadWorks(shell);
         Health health = quorum ? settled(shell, startNanos) : Health.of(shell.view());

@@ -44,7 +44,7 @@ final class ClusterMembers extends ReadingCommand {
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
         Membership membership =
-                new ClusterAdmin(shell.raftCluster("'cluster members'").nodes(), shell.deadline()).members();
+                new ClusterAdmin(shell.clusterFor("'cluster members'").nodes(), shell.deadline()).members();
         print(shell, membership);
         return ExitCode.APPLIED;
     }

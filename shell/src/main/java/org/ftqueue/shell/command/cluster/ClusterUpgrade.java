@@ -34,7 +34,7 @@ final class ClusterUpgrade extends ShellCommand {
 
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
-        var cluster = shell.raftCluster("'cluster upgrade'");
+        var cluster = shell.clusterFor("'cluster upgrade'");
         if (!insecure && cluster.nodes().get(0).tls().isPresent() && !AccessState.isOn(shell)) {
             throw new Failure(
                     ExitCode.REJECTED,

@@ -13,6 +13,7 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.targets.TargetView;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -30,7 +31,8 @@ final class ClusterVerify extends ReadingCommand {
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
         Position position = new Operations(shell).digest().position();
-        return report(ReplicaDigests.fetch(shell, position), position, shell);
+        TargetView view = TargetView.of(shell);
+        return report(ReplicaDigests.fetch(view, position, shell), view.needsAllMembers(), position, shell);
     }
 
     /** @param needsAll whether the replicas are a sequencer group, which does not work without one of them */
@@ -50,7 +52,7 @@ final class ClusterVerify extends ReadingCommand {
         return replicas.stream().flatMap(replica -> replica.digest().stream()).findFirst();
     }
 
-    private static ExitCode report(List<Replica> replicas, Position position, Invocation shell) {
+    private static ExitCode report(List<Replica> replicas, boolean needsAll, Position position, Invocation shell) {
         Optional<Digest> first = first(replicas);
         List<List<Cell>> rows = replicas.stream()
                 .map(replica -> Cell.row(
@@ -59,7 +61,7 @@ final class ClusterVerify extends ReadingCommand {
                         replica.digest().map(digest -> new Cell.Hash(digest.chainHex())),
                         replica.digest().map(digest -> new Cell.Hash(digest.contentHex()))))
                 .toList();
-        ExitCode code = exitCode(replicas, shell.cluster().isGroup());
+        ExitCode code = exitCode(replicas, needsAll);
         shell.print(Result.rows(
                 "nodes",
                 List.of(

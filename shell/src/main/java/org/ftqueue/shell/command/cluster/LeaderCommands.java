@@ -55,7 +55,7 @@ final class LeaderCommands {
     }
 
     private static ExitCode handOver(Invocation shell, Optional<NodeId> to) throws InterruptedException {
-        var cluster = shell.raftCluster(to.isPresent() ? "'cluster transfer'" : "'cluster step-down'");
+        var cluster = shell.clusterFor(to.isPresent() ? "'cluster transfer'" : "'cluster step-down'");
         shell.state().beforeFault(to.map(id -> "transfer " + id).orElse("step-down"));
         NodeId leader = new ClusterAdmin(cluster.nodes(), shell.deadline()).handOver(to);
         return shell.print(Result.one(Field.everywhere("leader", leader.value())));

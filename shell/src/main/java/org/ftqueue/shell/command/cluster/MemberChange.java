@@ -36,7 +36,7 @@ public final class MemberChange {
 
     /** Looks who belongs to the cluster: what is changed then is what the person saw. */
     public static MemberChange begin(Invocation shell, String command) throws InterruptedException {
-        ClusterChoice cluster = shell.raftCluster("'" + command + "'");
+        ClusterChoice cluster = shell.clusterFor("'" + command + "'");
         return new MemberChange(shell, cluster, new ClusterAdmin(cluster.nodes(), shell.deadline()).members());
     }
 

@@ -7,17 +7,14 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.ftqueue.config.ConfigException;
 import org.ftqueue.internal.discovery.ContextFile;
-import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.ParallelWithTimeout;
 import org.ftqueue.shell.environment.ParallelWithTimeout.Ended;
-import org.ftqueue.shell.health.Availability;
-import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.targets.TargetView;
 
 /**
  * A known cluster and how it answered a moment ago.
@@ -57,18 +54,8 @@ record SeenCluster(Known known, Optional<ClusterChoice> choice, String state, bo
     }
 
     private SeenCluster look(ClusterChoice choice) {
-        if (choice.isGroup()) {
-            GroupView.Availability group =
-                    GroupView.of(choice, Invocation.NODE_PATIENCE).availability();
-            return as(group.words(), group != GroupView.Availability.UNREACHABLE);
-        }
-        Availability cluster =
-                Health.of(ClusterView.of(choice, Invocation.NODE_PATIENCE)).availability();
-        return as(cluster == Availability.LED ? "running" : cluster.words(), cluster != Availability.UNREACHABLE);
-    }
-
-    private SeenCluster as(String newState, boolean newAnswers) {
-        return new SeenCluster(known, choice, newState, newAnswers);
+        TargetView view = TargetView.of(choice, Invocation.NODE_PATIENCE);
+        return new SeenCluster(known, this.choice, view.state(), view.answers());
     }
 
     /** Returns its directory, or the addresses that were given for it. */

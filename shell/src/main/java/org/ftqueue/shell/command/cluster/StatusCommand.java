@@ -2,8 +2,6 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.Optional;
 import org.ftqueue.internal.cluster.NodeStatus;
-import org.ftqueue.shell.command.labs.sequencer.GroupStatus;
-import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
@@ -14,6 +12,9 @@ import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.targets.LabView;
+import org.ftqueue.shell.targets.RaftView;
+import org.ftqueue.shell.targets.TargetView;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -33,13 +34,12 @@ public final class StatusCommand extends ReadingCommand {
     @Override
     protected ExitCode run(Invocation shell) {
         ClusterChoice cluster = shell.cluster();
-        if (cluster.isGroup()) {
-            GroupView group = shell.groupView();
-            shell.print(GroupStatus.of(group));
-            group.hints().forEach(shell.output()::remark);
-            return group.availability() == GroupView.Availability.RUNNING ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
+        TargetView answers = TargetView.of(shell);
+        if (answers instanceof LabView lab) {
+            lab.printSummary(shell);
+            return lab.isRunning() ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
         }
-        ClusterView view = shell.view();
+        ClusterView view = ((RaftView) answers).nodes();
         Health health = Health.of(view);
         Optional<String> transport =
                 shell.output().format().isData() ? StatusRemarks.askTransport(view, shell) : Optional.empty();

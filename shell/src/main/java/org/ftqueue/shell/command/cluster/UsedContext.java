@@ -12,7 +12,6 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.text.ShellWord;
-import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.ClusterView;
@@ -24,6 +23,7 @@ import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.LearnedMembers;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.targets.TargetView;
 import org.ftqueue.tls.Tls;
 
 /** Turns the argument of {@code ftq use} into a remembered context. A silent cluster is remembered too. Blocks. */
@@ -121,7 +121,7 @@ final class UsedContext {
                 .with(ContextFile.Key.REACHABLE, "")
                 .with(ContextFile.Key.CLUSTER_ID, "");
         ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, Context.of(only));
-        if (choice.isGroup()) {
+        if (!choice.hasIdentities()) {
             return true;
         }
         ClusterView view = view(choice);
@@ -147,10 +147,10 @@ final class UsedContext {
 
     private Asked asked(ContextFile context) {
         ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, Context.of(context));
-        if (choice.isGroup()) {
+        if (!choice.hasIdentities()) {
             return new Asked(
                     context,
-                    choice.title(GroupView.of(choice, Invocation.NODE_PATIENCE).name()));
+                    choice.title(TargetView.of(choice, Invocation.NODE_PATIENCE).name()));
         }
         ClusterView view = view(choice);
         // An access key is shown only to the cluster of this name from now on.

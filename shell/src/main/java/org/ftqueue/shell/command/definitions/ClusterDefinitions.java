@@ -63,7 +63,7 @@ record ClusterDefinitions(
     record Settings(SortedMap<Label, SettingValues> values, Set<Label> createdBySqs) {}
 
     static ClusterDefinitions read(Invocation shell, Scope scope) {
-        shell.raftCluster("'ftq definitions'");
+        shell.clusterFor("'ftq definitions'");
         if (shell.options().requestId().isPresent()) {
             throw Failure.usage("'ftq definitions' needs no --request-id; just run it again");
         }

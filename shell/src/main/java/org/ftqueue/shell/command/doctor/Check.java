@@ -1,13 +1,22 @@
 package org.ftqueue.shell.command.doctor;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.ftqueue.shell.environment.ClusterChoice;
 
 /**
  * One thing that can be wrong. Checks run at the same time, each on a thread of its own, so that one that hangs holds
  * up no other; they share nothing but what they look at.
  */
-interface Check {
+public interface Check {
+    /** A lab that checks its own members, as {@link org.ftqueue.shell.environment.TargetKind#lab} returns it. */
+    interface OfLab {
+        /** Returns the check of the chosen target. Only the check calls the supplier, which reads files. */
+        Check check(Supplier<ClusterChoice> choice, Duration timeout);
+    }
+
     /** As the rows call it. */
     String name();
 

@@ -25,10 +25,9 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.SocketTable;
 import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.node.FtqNode;
-import org.ftqueue.shell.command.labs.sequencer.GroupCheck;
-import org.ftqueue.shell.command.labs.sequencer.GroupView;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.health.Health;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.tls.TlsFiles;
@@ -56,7 +55,8 @@ public final class Doctor {
             throws InterruptedException {
         Doctor doctor = new Doctor(subject, deadline);
         List<Check> checks = doctor.checks();
-        group.ifPresent(choice -> checks.add(new GroupCheck(() -> GroupView.of(choice.get(), doctor.patience()))));
+        group.ifPresent(
+                choice -> checks.add(TargetKind.GROUP.lab(Check.OfLab.class).check(choice, doctor.patience())));
         return new Report(CheckRunner.of(checks, deadline));
     }
 

@@ -10,9 +10,9 @@ import java.util.Objects;
  * @param finding what is the case
  * @param remedy  what to do; empty if there is nothing to do
  */
-record Finding(String check, String subject, Verdict verdict, String finding, String remedy) {
+public record Finding(String check, String subject, Verdict verdict, String finding, String remedy) {
 
-    Finding {
+    public Finding {
         Objects.requireNonNull(check, "check");
         Objects.requireNonNull(subject, "subject");
         Objects.requireNonNull(finding, "finding");

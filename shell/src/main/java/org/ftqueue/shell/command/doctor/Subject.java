@@ -12,6 +12,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.local.LocalDirectory;
+import org.ftqueue.shell.local.LocalHost;
 
 /**
  * What an examination looks at: this machine always, and as much of a cluster as is known.
@@ -69,7 +70,7 @@ public record Subject(
         return config.stream()
                 .flatMap(known -> known.nodes().stream())
                 .filter(candidate ->
-                        node.map(candidate.id()::equals).orElseGet(() -> LocalPorts.isHere(candidate.host())))
+                        node.map(candidate.id()::equals).orElseGet(() -> LocalHost.isHere(candidate.host())))
                 .toList();
     }
 

@@ -1,13 +1,13 @@
 package org.ftqueue.shell.command.doctor;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterReference;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
@@ -28,7 +28,8 @@ public final class SubjectOptions {
             return Subject.ofFile(
                     shell.environment(), directory.get().resolve(ClusterChoice.FILE), node, Optional.empty());
         }
-        Optional<ClusterChoice> named = isNamed(shell) ? Optional.of(raftCluster(shell)) : Optional.empty();
+        Optional<ClusterChoice> named =
+                isNamed(shell) ? Optional.of(shell.clusterFor("this command")) : Optional.empty();
         return file == null
                 ? Subject.of(shell.environment(), node, named)
                 : Subject.ofFile(shell.environment(), file, node, named);
@@ -38,7 +39,7 @@ public final class SubjectOptions {
     Optional<Supplier<ClusterChoice>> currentGroup(Invocation shell) throws IOException {
         boolean current = file == null
                 && !isNamed(shell)
-                && shell.clusterDirectory().filter(SubjectOptions::isGroup).isPresent();
+                && shell.clusterDirectory().filter(TargetKind.GROUP::isIn).isPresent();
         return current ? Optional.of(shell::cluster) : Optional.empty();
     }
 
@@ -52,21 +53,13 @@ public final class SubjectOptions {
     private static Optional<Path> directory(Invocation shell) throws IOException {
         Optional<Path> chosen = shell.clusterDirectory();
         if (chosen.isPresent() && isNamed(shell)) {
-            raftCluster(shell);
+            shell.clusterFor("this command");
             return Optional.of(LocalCluster.open(LocalDirectory.at(chosen.get()))
                     .directory()
                     .root());
         }
         // A sequencer group that happens to be the current one has no nodes to check; see currentGroup.
-        return chosen.filter(root -> !isGroup(root));
-    }
-
-    private static boolean isGroup(Path root) {
-        return Files.exists(root.resolve(ClusterChoice.GROUP_FILE));
-    }
-
-    private static ClusterChoice raftCluster(Invocation shell) {
-        return shell.raftCluster("this command");
+        return chosen.filter(root -> !TargetKind.GROUP.isIn(root));
     }
 
     private static boolean isNamed(Invocation shell) {

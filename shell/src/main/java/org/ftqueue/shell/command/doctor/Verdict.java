@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.doctor;
 import java.util.Locale;
 
 /** In order of badness. */
-enum Verdict {
+public enum Verdict {
     OK,
     /** It works, but not as well or not as long as it should. */
     WARNING,

@@ -7,9 +7,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.internal.env.LinkFault;
@@ -21,7 +19,6 @@ import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.shell.invocation.ShellState;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalLinks.Link;
@@ -106,8 +103,8 @@ final class LocalLinkCommands {
 
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
-            LocalCluster cluster = cluster(shell);
-            LocalLinks links = LocalLinks.in(cluster.directory());
+            ClusterTarget cluster = cluster(shell);
+            LocalLinks links = cluster.links();
             if (from == null) {
                 return show(links, link -> true, shell);
             }
@@ -120,9 +117,9 @@ final class LocalLinkCommands {
                 throw Failure.usage("unexpected argument '" + delay + "'; only 'slow' takes one");
             }
             switch (wanted) {
-                case "cut" -> cause(LinkFault.CUT, links, link, shell);
-                case "slow" -> slow(links, link, shell);
-                case "heal" -> links.set(Set.of(link), LinkFault.NONE);
+                case "cut" -> cluster.disturb(link, LinkFault.CUT, shell.state());
+                case "slow" -> slow(cluster, link, shell);
+                case "heal" -> cluster.heal(link::equals);
                 default -> {
                     // It is shown in any case.
                 }
@@ -130,12 +127,12 @@ final class LocalLinkCommands {
             return show(links, link::equals, shell);
         }
 
-        private Link link(LocalCluster cluster, Invocation shell) {
+        private Link link(ClusterTarget cluster, Invocation shell) {
             if (to == null) {
                 throw Failure.usage(
                         "a link has two ends; for example: ftq local link " + ShellWord.of(from) + " n2 cut");
             }
-            List<NodeId> ends = LocalArguments.nodes(List.of(from, to), cluster, shell);
+            List<NodeId> ends = cluster.members(List.of(from, to), shell);
             NodeId one = ends.get(0);
             NodeId other = ends.get(1);
             if (one.equals(other)) {
@@ -144,13 +141,7 @@ final class LocalLinkCommands {
             return Link.between(one, other);
         }
 
-        private static void cause(LinkFault fault, LocalLinks links, Link link, Invocation shell)
-                throws IOException, InterruptedException {
-            shell.state().beforeFault("link " + link.one() + " " + link.other() + " " + state(fault));
-            links.set(Set.of(link), fault);
-        }
-
-        private void slow(LocalLinks links, Link link, Invocation shell) throws IOException, InterruptedException {
+        private void slow(ClusterTarget cluster, Link link, Invocation shell) throws IOException, InterruptedException {
             if (delay == null) {
                 throw Failure.usage("how slow? For example: ftq local link " + ShellWord.of(from) + " "
                         + ShellWord.of(to) + " slow 200ms");
@@ -159,13 +150,14 @@ final class LocalLinkCommands {
                 throw Failure.usage("'" + delay + "' has no unit; a delay looks like 200ms or 1s");
             }
             Duration each = Invocation.checked(() -> Durations.parse(delay));
-            cause(Invocation.checked(() -> LinkFault.slow(each.toMillis())), links, link, shell);
+            cluster.disturb(link, Invocation.checked(() -> LinkFault.slow(each.toMillis())), shell.state());
+            Duration electionTimeout = cluster.links().electionTimeout();
             Duration answer = each.multipliedBy(2);
-            if (answer.compareTo(links.electionTimeout()) >= 0 && shell.output().forPeople()) {
+            if (answer.compareTo(electionTimeout) >= 0 && shell.output().forPeople()) {
                 shell.output()
                         .remark("a round trip takes " + Durations.format(answer)
                                 + " now, longer than the election timeout of "
-                                + Durations.format(links.electionTimeout())
+                                + Durations.format(electionTimeout)
                                 + ": these two nodes will time out on each other");
             }
         }
@@ -194,25 +186,9 @@ final class LocalLinkCommands {
 
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
-            LocalCluster cluster = cluster(shell);
-            List<NodeId> alone = LocalArguments.nodes(nodes, cluster, shell);
-            String names = alone.stream().map(NodeId::value).collect(Collectors.joining(" "));
-            List<Link> between = new ArrayList<>();
-            for (NodeId inside : alone) {
-                cluster.ids().stream()
-                        .filter(node -> !alone.contains(node))
-                        .forEach(outside -> between.add(Link.between(inside, outside)));
-            }
-            if (between.isEmpty()) {
-                throw Failure.usage("there is no other node to cut off from " + names);
-            }
-            LocalLinks links = LocalLinks.in(cluster.directory());
-            shell.state().beforeFault("isolate " + names);
-            links.set(between, LinkFault.CUT);
-            shell.state()
-                    .hit(new ShellState.Victim(
-                            cluster.root(), alone.get(alone.size() - 1).value()));
-            return show(links, between::contains, shell);
+            ClusterTarget cluster = cluster(shell);
+            List<Link> between = cluster.isolate(cluster.members(nodes, shell), shell.state());
+            return show(cluster.links(), between::contains, shell);
         }
     }
 
@@ -233,24 +209,23 @@ final class LocalLinkCommands {
 
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
-            LocalCluster cluster = cluster(shell);
-            Collection<NodeId> named = LocalArguments.nodes(nodes, cluster, shell);
+            ClusterTarget cluster = cluster(shell);
+            Collection<NodeId> named = cluster.members(nodes, shell);
             Predicate<Link> meant = link -> named.isEmpty() || named.stream().anyMatch(link::joins);
-            LocalLinks links = LocalLinks.in(cluster.directory());
-            links.set(links.all().keySet().stream().filter(meant).toList(), LinkFault.NONE);
-            return show(links, meant, shell);
+            cluster.heal(meant);
+            return show(cluster.links(), meant, shell);
         }
     }
 
     /** The local cluster, if it is the one that other commands go to: elsewhere nobody would notice what is done to it. */
-    private static LocalCluster cluster(Invocation shell) throws IOException {
+    private static ClusterTarget cluster(Invocation shell) throws IOException {
         LocalCluster cluster = shell.localCluster();
         if (!shell.cluster().meets(cluster.choice())) {
             throw Failure.usage(
                     "commands go to " + NodeAddress.join(shell.cluster().nodes())
                             + ", whose links are not those of 'ftq local'; --dir DIR names a cluster of this machine");
         }
-        return cluster;
+        return new ClusterTarget(cluster);
     }
 
     private static ExitCode show(LocalLinks links, Predicate<Link> wanted, Invocation shell) throws IOException {
@@ -261,7 +236,7 @@ final class LocalLinkCommands {
                         .toList()));
     }
 
-    private static String state(LinkFault fault) {
+    static String state(LinkFault fault) {
         return fault.cut() ? "cut" : fault.isNone() ? "up" : "slow";
     }
 }

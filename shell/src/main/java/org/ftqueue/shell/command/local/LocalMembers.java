@@ -61,12 +61,12 @@ final class LocalMembers {
             footer = {"", "Examples:", "  ftq local remove 4", "  ftq local remove leader --yes"})
     static final class Remove extends ShellCommand implements Trait.Removes {
         @Mixin
-        private LocalArguments.NodeArgument node;
+        private LocalCommands.NodeArgument node;
 
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
             LocalCluster cluster = shell.localCluster();
-            NodeId id = node.in(cluster, shell);
+            NodeId id = new ClusterTarget(cluster).member(node.word(), shell);
             MemberChange change = MemberChange.begin(shell.forDirectory(cluster.root()), "local remove");
             Optional<Member> leaving = change.members().stream()
                     .filter(member -> member.id().equals(id))

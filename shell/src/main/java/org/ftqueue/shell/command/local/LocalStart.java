@@ -27,6 +27,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.AllowUserOption;
 import org.ftqueue.shell.invocation.Invocation;
@@ -103,7 +104,7 @@ final class LocalStart extends ShellCommand implements Trait.StartsTemporary {
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         Path path = temporary.directory(
-                shell, TemporaryOption.Kind.CLUSTER, shell.environment().state().defaultCluster());
+                shell, TargetKind.CLUSTER, shell.environment().state().defaultCluster());
         LocalCluster cluster = openOrCreate(path, shell);
         if (tls && !cluster.hasTls()) {
             cluster = cluster.withTls();

@@ -1,13 +1,11 @@
 package org.ftqueue.shell.command.local;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import org.ftqueue.shell.command.labs.causal.LocalRun;
-import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,35 +25,13 @@ public final class TemporaryOption {
                     + " and everything is removed when it ends.")
     private boolean temporary;
 
-    /** What a command starts. */
-    public enum Kind {
-        CLUSTER("a Raft cluster"),
-        GROUP("a sequencer group"),
-        RUN("a run of data centres");
-
-        private final String words;
-
-        Kind(String words) {
-            this.words = words;
-        }
-
-        private boolean isIn(Path root) {
-            return Files.exists(
-                    switch (this) {
-                        case CLUSTER -> root.resolve(ClusterChoice.FILE);
-                        case GROUP -> root.resolve(ClusterChoice.GROUP_FILE);
-                        case RUN -> LocalRun.file(root);
-                    });
-        }
-    }
-
     /**
      * Returns the directory to start in: a new temporary one, or that of {@code --dir}, or the shell's temporary one, or the usual one.
      * Call it before any other check, so that no later command reaches another cluster after a failure.
      *
      * @throws Failure if the options contradict each other, or the shell's temporary cluster is of another kind
      */
-    public Path directory(Invocation shell, Kind kind, Path usual) throws IOException, InterruptedException {
+    public Path directory(Invocation shell, TargetKind kind, Path usual) throws IOException, InterruptedException {
         if (temporary) {
             return create(shell);
         }
@@ -64,12 +40,12 @@ public final class TemporaryOption {
             return named.get();
         }
         Optional<Path> own = shell.environment().state().temporary();
-        Optional<Kind> other = Arrays.stream(Kind.values())
+        Optional<TargetKind> other = Arrays.stream(TargetKind.values())
                 .filter(each -> each != kind && own.filter(each::isIn).isPresent())
                 .findFirst();
         if (other.isPresent()) {
-            throw Failure.usage("the temporary cluster of this shell is " + other.get().words
-                    + "; add --temporary to replace it with " + kind.words);
+            throw Failure.usage("the temporary cluster of this shell is "
+                    + other.get().words() + "; add --temporary to replace it with " + kind.words());
         }
         return own.orElse(usual);
     }

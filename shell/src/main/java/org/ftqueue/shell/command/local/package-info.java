@@ -1,2 +1,2 @@
-/** {@code ftq local}: a cluster of processes on this machine, with faults. Its signals and logs serve other groups of processes too. */
+/** {@code ftq local}: a cluster of processes on this machine, with faults. The labs share its {@code LocalTree}. */
 package org.ftqueue.shell.command.local;

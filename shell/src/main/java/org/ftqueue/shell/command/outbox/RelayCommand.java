@@ -71,8 +71,7 @@ final class RelayCommand extends ShellCommand {
         try (Clients clients = new Clients();
                 RelayLog log = new RelayLog(shell.environment().err());
                 Database database = Database.of(url, shell)) {
-            FtqClient client =
-                    clients.client(shell.raftCluster("'outbox relay'").nodes(), shell.deadline());
+            FtqClient client = clients.client(shell.clusterFor("'outbox relay'").nodes(), shell.deadline());
             clients.usesSession(client);
             try (OutboxRelay relay = new OutboxRelay(database, client);
                     RelayMonitor monitor = new RelayMonitor(relay, client);

@@ -110,7 +110,7 @@ final class UnsentCommand extends ShellCommand {
                     "only a relay sends a row of ftq_outbox; remove the cause of its refusal, or start a relay");
         }
         DatabaseUrl url = options.url(shell.environment().variables());
-        shell.raftCluster("'outbox unsent'");
+        shell.clusterFor("'outbox unsent'");
         try (Database database = Database.of(url, shell)) {
             StoredPushes unsent = new StoredPushes(database, shell.client());
             WaitingRows outbox = new WaitingRows(database);

@@ -9,7 +9,6 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Seen;
 import org.ftqueue.api.SeenJob;
 import org.ftqueue.shell.invocation.IdSteps;
-import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 
 /** Makes the requests of commands that list jobs and then change them. Thread-safe. */
@@ -25,13 +24,11 @@ final class ListedJobs {
     }
 
     /** As {@link IdSteps#mostIds}. */
-    static int mostInOneRequest(
-            Function<List<Seen.Job>, QueueCommand> request, Invocation shell, Operations operations) {
+    static int mostInOneRequest(Function<List<Seen.Job>, QueueCommand> request, Operations operations) {
         return IdSteps.mostIds(
                 ids -> request.apply(ids.stream()
                         .map(id -> new Seen.Job(new SeenJob(id, 0, 0), ItemState.DEAD))
                         .toList()),
-                shell,
                 operations);
     }
 }

@@ -1,6 +1,7 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
@@ -17,7 +18,6 @@ import org.ftqueue.shell.render.Format;
 final class PushRequests {
     private final Operations operations;
     private final Format format;
-    private final boolean toGroup;
     private final PushedIds ids = new PushedIds();
     private boolean asksAgain;
     private boolean withIds;
@@ -29,16 +29,20 @@ final class PushRequests {
     PushRequests(Invocation shell, Operations operations, boolean unique) {
         this.operations = operations;
         this.format = shell.output().format();
-        this.toGroup = operations.toGroup();
         this.asksAgain = shell.options().requestId().isPresent();
         this.withIds = unique || format == Format.JSON || format == Format.TABLE;
+    }
+
+    private boolean fits(QueueCommand command) {
+        OptionalInt limit = operations.datagramLimit();
+        return limit.isEmpty() || QueueOps.encode(command).length <= limit.getAsInt();
     }
 
     /** Sends one step and blocks until it is answered. The first is the one that {@code --request-id} names. */
     Operations.Done send(QueueCommand.Push push) {
         var forIds = new QueueCommand.PushForIds(push);
         // Asking for ids takes a byte, which the largest item of a sequencer group does not leave.
-        withIds = withIds && !(toGroup && QueueOps.encode(forIds).length > operations.maxCommandBytes());
+        withIds = withIds && fits(forIds);
         Sent sent = asksAgain ? askAgain(forIds) : new Sent(operations.changeAnew(withIds ? forIds : push), withIds);
         asksAgain = false;
         withIds &= sent.hasIds();

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -238,10 +239,10 @@ final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesIt
     private void limit(ItemBatches batches, QueueRef queue, PushOptions options, Operations operations) {
         // Each item stores the attributes, so they count for each.
         int attributeBytes = options.attributes().storedBytes();
-        if (operations.toGroup()) {
+        OptionalInt datagram = operations.datagramLimit();
+        if (datagram.isPresent()) {
             var longest = new QueueCommand.PushForIds(new QueueCommand.Push(queue, List.of(new byte[0]), options));
-            batches.limit(
-                    operations.maxCommandBytes() - QueueOps.encode(longest).length, Integer.BYTES + attributeBytes);
+            batches.limit(datagram.getAsInt() - QueueOps.encode(longest).length, Integer.BYTES + attributeBytes);
         } else {
             batches.limit(QueueCommand.MAX_BATCH_BYTES, attributeBytes);
         }

@@ -138,7 +138,7 @@ final class QueueRetry extends ShellCommand implements DashedWords, Trait.TakesJ
         }
         ItemFilter filter = Invocation.checked(() -> group.limit(ItemFilter.ALL.matching(match)));
         PartialWork work = new PartialWork(shell);
-        Retries retries = new Retries(queue, shell, work.operations());
+        Retries retries = new Retries(queue, work.operations());
         work.run(failure -> PartialWork.repeatable(failure, retries.count, "item", "retried"), () -> {
             retries.ofListed(filter.in(ItemState.DEAD), item -> true);
             if (QueueDescriptions.isDeadLetterQueue(
@@ -166,11 +166,10 @@ final class QueueRetry extends ShellCommand implements DashedWords, Trait.TakesJ
         private long count;
         private long withoutOrigin;
 
-        Retries(QueueRef queue, Invocation shell, Operations operations) {
+        Retries(QueueRef queue, Operations operations) {
             this.queue = queue;
             this.operations = operations;
-            this.mostIds =
-                    ListedJobs.mostInOneRequest(jobs -> ListedJobs.retry(queue, jobs, fromStart), shell, operations);
+            this.mostIds = ListedJobs.mostInOneRequest(jobs -> ListedJobs.retry(queue, jobs, fromStart), operations);
             this.listing = new ItemListing(operations::readNow, Long.MAX_VALUE, 0);
         }
 

@@ -76,7 +76,7 @@ final class SqsGateway extends ShellCommand {
         }
         LocalUsers users = users(shell);
         GatewayCallers callers = new GatewayCallers(
-                Clients.options(shell.raftCluster("'sqs gateway'").nodes(), shell.deadline()));
+                Clients.options(shell.clusterFor("'sqs gateway'").nodes(), shell.deadline()));
         SqsServer server = new SqsServer(config, callers, SqsActions::answer, MAX_CONNECTIONS);
         try {
             server.listen(Optional.empty(), users, address.host(), address.port());

@@ -18,7 +18,6 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.shell.command.cluster.NodeTable;
 import org.ftqueue.shell.command.doctor.Doctor;
-import org.ftqueue.shell.command.doctor.LocalPorts;
 import org.ftqueue.shell.command.doctor.Report;
 import org.ftqueue.shell.command.doctor.Subject;
 import org.ftqueue.shell.command.support.Part.Missing;
@@ -27,6 +26,7 @@ import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ParallelWithTimeout;
 import org.ftqueue.shell.environment.ParallelWithTimeout.Ended;
 import org.ftqueue.shell.local.LocalDirectory;
+import org.ftqueue.shell.local.LocalHost;
 import org.ftqueue.shell.local.LocalProcess;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -144,7 +144,7 @@ record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labe
     private NodeParts node(ClusterView.Member member) {
         NodeId id = member.id().orElseThrow();
         boolean here = member.address().relay().isEmpty()
-                && LocalPorts.isHere(member.address().host());
+                && LocalHost.isHere(member.address().host());
         Optional<Path> data = here ? subject.config().map(config -> config.dataOf(id)) : Optional.empty();
         return new NodeParts(id, local, data, () -> here ? pid(member) : elsewhere(id));
     }

@@ -76,7 +76,7 @@ public final class TopCommand extends ShellCommand {
     @Override
     protected ExitCode run(Invocation shell) {
         check();
-        Top top = Invocation.checked(() -> new Top(shell.raftCluster("'top'"), interval, sort));
+        Top top = Invocation.checked(() -> new Top(shell.clusterFor("'top'"), interval, sort));
         requireListing(shell);
         Optional<FullScreen> screen = screen(shell);
         try {

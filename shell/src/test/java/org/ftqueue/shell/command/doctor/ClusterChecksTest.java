@@ -18,8 +18,6 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.internal.cluster.NodeLevels;
 import org.ftqueue.report.NodeClocks;
-import org.ftqueue.shell.command.labs.sequencer.GroupCheck;
-import org.ftqueue.shell.command.labs.sequencer.Groups;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Views;
 import org.ftqueue.shell.environment.Views.Node;
@@ -262,16 +260,5 @@ class ClusterChecksTest {
         } catch (Exception e) {
             throw new AssertionError(e);
         }
-    }
-
-    @Test
-    void aSequencerGroupFailsWithoutOneMemberAndAStoppedOneIsAWarning() {
-        assertThat(ofGroup(true, true)).isEqualTo(Verdict.OK);
-        assertThat(ofGroup(true, false)).isEqualTo(Verdict.FAILED);
-        assertThat(ofGroup(false, false)).isEqualTo(Verdict.WARNING);
-    }
-
-    private static Verdict ofGroup(boolean... answering) {
-        return new GroupCheck(() -> Groups.view(answering)).examine().get(0).verdict();
     }
 }

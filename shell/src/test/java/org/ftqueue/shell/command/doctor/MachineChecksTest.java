@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.ftqueue.shell.local.LocalHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,8 +180,8 @@ class MachineChecksTest {
         assertThat(LocalPorts.use("127.0.0.1", port.get())).isEqualTo(PortsCheck.Use.FREE);
         // An address for documentation (RFC 5737), and a name that is never given to anything (RFC 2606).
         assertThat(LocalPorts.use("192.0.2.1", 7101)).isEqualTo(PortsCheck.Use.ELSEWHERE);
-        assertThat(LocalPorts.isHere("127.0.0.1")).isTrue();
-        assertThat(LocalPorts.isHere("192.0.2.1")).isFalse();
+        assertThat(LocalHost.isHere("127.0.0.1")).isTrue();
+        assertThat(LocalHost.isHere("192.0.2.1")).isFalse();
     }
 
     private static Finding only(List<Finding> findings) {

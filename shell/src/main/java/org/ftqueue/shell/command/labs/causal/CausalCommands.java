@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
         })
 @Subcommands({
     CausalDemo.class,
-    CausalLocal.class,
+    LocalRunCommands.class,
     CausalClientCommand.class,
     CausalCommands.Status.class,
     CausalLink.class,

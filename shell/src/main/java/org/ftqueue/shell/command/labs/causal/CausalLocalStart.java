@@ -8,6 +8,7 @@ import org.ftqueue.env.FileTree;
 import org.ftqueue.shell.command.local.TemporaryOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -53,7 +54,7 @@ final class CausalLocalStart extends ShellCommand implements Trait.StartsTempora
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         Path path = temporary.directory(
-                shell, TemporaryOption.Kind.RUN, shell.environment().state().defaultRun());
+                shell, TargetKind.RUN, shell.environment().state().defaultRun());
         RunOption.refuseConnect(shell);
         LocalRun run = openOrCreate(path, shell);
         Map<Integer, Process> started = run.startDead(run.ids(), shell.environment());
@@ -72,7 +73,7 @@ final class CausalLocalStart extends ShellCommand implements Trait.StartsTempora
         }
         NewRun wanted = new NewRun(TemporaryOption.name(shell, path), count, delays.links(count));
         Path root = LocalRun.created(path);
-        if (!LocalRun.existsIn(root)) {
+        if (!TargetKind.RUN.isIn(root)) {
             return wanted.writeTo(root);
         }
         LocalRun run = LocalRun.open(root);
@@ -101,6 +102,6 @@ final class CausalLocalStart extends ShellCommand implements Trait.StartsTempora
         for (int id : run.ids()) {
             FileTree.delete(run.directory(id));
         }
-        Files.delete(LocalRun.file(run.root()));
+        Files.delete(TargetKind.RUN.fileIn(run.root()));
     }
 }

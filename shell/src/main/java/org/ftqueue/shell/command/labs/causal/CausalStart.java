@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.lab.causal.config.CausalConfig;
+import org.ftqueue.lab.causal.config.CausalConfigFile;
 import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.lab.causal.node.DataCentreNode;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.invocation.Foreground;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.SetOption;
@@ -55,7 +57,8 @@ final class CausalStart extends ShellCommand {
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         RunOption.refuseConnect(shell);
-        CausalConfig config = overrides.readRun(file, shell).config();
+        CausalConfig config = CausalConfigFile.read(file, overrides.forFile(TargetKind.RUN, file, shell))
+                .config();
         DataCentreConfig self = RunOption.dataCentre(config, id == null ? asked(config, shell) : id);
         Foreground.requireLoopback(
                 insecure,

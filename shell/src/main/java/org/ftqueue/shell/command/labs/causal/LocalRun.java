@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.labs.causal;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,37 +9,32 @@ import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.lab.causal.config.CausalConfig;
 import org.ftqueue.lab.causal.config.CausalConfigFile;
 import org.ftqueue.lab.causal.config.DataCentreConfig;
-import org.ftqueue.shell.environment.Environment;
+import org.ftqueue.shell.command.local.LocalTree;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
+import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalProcess;
 import org.ftqueue.shell.local.LocalProcesses;
+import org.ftqueue.shell.targets.Target;
 
 /**
  * Causal data centres that are processes of this machine. Their directory has {@code causal.yaml}, and for each
  * {@code N/pid} and {@code N/data-centre.log} beside what it keeps itself.
  */
-public final class LocalRun extends LocalProcesses<Integer> {
+final class LocalRun extends LocalProcesses<Integer> implements Target<Integer> {
     private final CausalConfig config;
 
     private LocalRun(Path root, CausalConfig config) {
-        super(root);
+        super(TargetKind.RUN, "data centre", root);
         this.config = config;
     }
 
-    public static Path file(Path root) {
-        return root.resolve("causal.yaml");
-    }
-
-    public static boolean existsIn(Path root) {
-        return Files.exists(file(root));
-    }
-
     public static LocalRun open(Path root) {
-        if (!existsIn(root)) {
+        if (!TargetKind.RUN.isIn(root)) {
             throw Failure.configuration("there are no data centres in " + root + "; 'ftq causal local start --dir "
                     + ShellWord.of(root) + "' makes some");
         }
-        return new LocalRun(root, CausalConfigFile.read(file(root)));
+        return new LocalRun(root, CausalConfigFile.read(TargetKind.RUN.fileIn(root)));
     }
 
     public CausalConfig config() {
@@ -62,27 +56,29 @@ public final class LocalRun extends LocalProcesses<Integer> {
         return new LocalProcess(
                 directory(id).resolve("pid"),
                 directory(id).resolve("data-centre.log"),
-                List.of("causal", file(root()).toString(), id.toString()));
-    }
-
-    @Override
-    String name(Integer id) {
-        return "data centre " + id;
+                List.of("causal", TargetKind.RUN.fileIn(root()).toString(), id.toString()));
     }
 
     public RunView view() {
         return RunView.of(config, PROBE_TIMEOUT);
     }
 
-    /** Starts those that have no process, and returns them. What they have kept they still know. */
-    public Map<Integer, Process> startDead(List<Integer> ids, Environment environment) throws IOException {
-        String file = file(root()).toString();
-        String directory = root().toString();
-        return startDead(
-                ids,
-                id -> List.of("causal", "start", "--config", file, "--dc", id.toString(), "--dir", directory),
-                "another 'ftq causal local' is starting data centres",
-                environment);
+    @Override
+    protected List<String> arguments(Integer id) {
+        return List.of(
+                "causal",
+                "start",
+                "--config",
+                TargetKind.RUN.fileIn(root()).toString(),
+                "--dc",
+                id.toString(),
+                "--dir",
+                root().toString());
+    }
+
+    @Override
+    protected boolean isSetting(String variable) {
+        return CausalConfigFile.isVariable(variable);
     }
 
     /**
@@ -97,5 +93,34 @@ public final class LocalRun extends LocalProcesses<Integer> {
                         .filter(view -> view.answering().containsAll(started.keySet()) && view.linked()),
                 "not all data centres have found each other",
                 this::whereLogsAre);
+    }
+
+    @Override
+    public LocalRun processes() {
+        return this;
+    }
+
+    @Override
+    public Integer member(String word, Invocation shell) {
+        return RunOption.dataCentre(config, shell.state().resolveLast(word, root()))
+                .id();
+    }
+
+    @Override
+    public void printStatus(Invocation shell) {
+        shell.print(DataCentreTable.of(this, view()));
+    }
+
+    @Override
+    public String howToStart(Integer id) {
+        return "'ftq causal local restart " + id + "' starts it";
+    }
+
+    @Override
+    public Restarted restart(Integer id, Invocation shell) throws IOException, InterruptedException {
+        shell.state().beforeFault("restart " + name(id));
+        Process process = restart(id, shell.environment());
+        awaitLinked(Map.of(id, process));
+        return new Restarted(LocalTree.done(id, process.pid(), "restarted"), Optional.empty());
     }
 }

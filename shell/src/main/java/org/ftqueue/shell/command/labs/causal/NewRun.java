@@ -10,8 +10,8 @@ import org.ftqueue.lab.causal.config.CausalConfig;
 import org.ftqueue.lab.causal.config.CausalConfigFile;
 import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.lab.causal.config.LinkConfig;
-import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.local.FreePorts;
 
 /**
@@ -29,10 +29,11 @@ public record NewRun(String name, int dataCentres, List<LinkConfig> links) {
 
     /** Writes the run's file; starts nothing. */
     public LocalRun writeTo(Path root) throws IOException {
-        for (String other : List.of(ClusterChoice.FILE, ClusterChoice.GROUP_FILE)) {
-            if (Files.exists(root.resolve(other))) {
-                throw Failure.configuration(root + " holds " + other
-                        + ", which belongs to a cluster or group; choose another --dir for a run of data centres");
+        for (TargetKind other : List.of(TargetKind.CLUSTER, TargetKind.GROUP)) {
+            if (other.isIn(root)) {
+                throw Failure.configuration(
+                        root + " holds " + other.fileIn(root).getFileName()
+                                + ", which belongs to a cluster or group; choose another --dir for a run of data centres");
             }
         }
         List<DataCentreConfig> all = new ArrayList<>();
@@ -40,7 +41,7 @@ public record NewRun(String name, int dataCentres, List<LinkConfig> links) {
             all.add(new DataCentreConfig(all.size() + 1, HOST, port));
         }
         CausalConfig config = new CausalConfig(name, all, links, CausalConfig.RING, CausalConfig.USUAL_SEED);
-        Files.writeString(LocalRun.file(root), CausalConfigFile.write(config));
+        Files.writeString(TargetKind.RUN.fileIn(root), CausalConfigFile.write(config));
         return LocalRun.open(root);
     }
 }

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.lab.causal.config.CausalConfig;
+import org.ftqueue.lab.causal.config.CausalConfigFile;
 import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.SetOption;
 import picocli.CommandLine.Mixin;
@@ -25,7 +27,8 @@ final class RunOption {
     CausalConfig config(Invocation shell) throws IOException {
         refuseConnect(shell);
         if (file != null) {
-            return overrides.readRun(file, shell).config();
+            return CausalConfigFile.read(file, overrides.forFile(TargetKind.RUN, file, shell))
+                    .config();
         }
         if (overrides.isGiven()) {
             throw Failure.usage("--set goes with --config");

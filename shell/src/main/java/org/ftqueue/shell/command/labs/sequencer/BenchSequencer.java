@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "  ftq bench sequencer --members 5 --loss 0,1%%,10%%,30%% --seconds 5 -o json",
             "  ftq bench sequencer --strict --datagram 1400"
         })
-final class BenchSequencer extends ShellCommand {
+public final class BenchSequencer extends ShellCommand {
     private static final Table<MulticastRun> TABLE = new Table<MulticastRun>()
             .column(Column.everywhere("loss"), run -> new Cell.Real(run.plan().loss(), 3))
             .column(Column.everywhere("members"), run -> run.plan().members())

@@ -1,17 +1,19 @@
 package org.ftqueue.shell.command.labs.sequencer;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.internal.wire.datagram.MemberReport;
 import org.ftqueue.internal.wire.datagram.Packet;
@@ -19,13 +21,20 @@ import org.ftqueue.internal.wire.datagram.Phase;
 import org.ftqueue.lab.sequencer.config.GroupConfig;
 import org.ftqueue.lab.sequencer.node.MemberProbe;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.local.LocalProcesses;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.targets.LabView;
 
 /**
  * The members of a sequencer group as they answered, one by one, at about one moment. Not a consistent cut.
  *
  * @param members every member that is known, in order of ids; those without an id last
  */
-public record GroupView(List<Member> members) {
+public record GroupView(List<Member> members) implements LabView {
 
     /** @param report empty if the member did not answer in time */
     public record Member(OptionalInt id, NodeAddress address, Optional<MemberReport> report) {}
@@ -53,7 +62,7 @@ public record GroupView(List<Member> members) {
 
     /** Asks all members at the same time, those that the choice does not name too. */
     public static GroupView of(ClusterChoice choice, Duration timeout) {
-        return choice.group().map(config -> of(config, timeout)).orElseGet(() -> of(choice.nodes(), timeout));
+        return choice.allMembers() ? ask(choice.nodes(), timeout) : of(choice.nodes(), timeout);
     }
 
     public Availability availability() {
@@ -93,7 +102,7 @@ public record GroupView(List<Member> members) {
 
     /** Asks the members that the configuration names. */
     public static GroupView of(GroupConfig config, Duration timeout) {
-        return ask(members(config), timeout);
+        return ask(NodeAddress.parseList(config.address()), timeout);
     }
 
     /** Asks who the members are, and then all of them. */
@@ -110,30 +119,22 @@ public record GroupView(List<Member> members) {
                     .map(address -> new Member(OptionalInt.empty(), address, Optional.empty()))
                     .toList());
         }
-        Map<Integer, NodeAddress> members = new TreeMap<>();
-        for (String address : welcome.members()) {
-            members.put(members.size(), NodeAddress.parse("udp://" + address));
-        }
-        return ask(members, timeout);
+        return ask(
+                welcome.members().stream()
+                        .map(address -> NodeAddress.parse("udp://" + address))
+                        .toList(),
+                timeout);
     }
 
-    private static Map<Integer, NodeAddress> members(GroupConfig config) {
-        Map<Integer, NodeAddress> members = new TreeMap<>();
-        config.members().forEach(member -> members.put(member.id(), NodeAddress.parse("udp://" + member.address())));
-        return members;
-    }
-
-    private static GroupView ask(Map<Integer, NodeAddress> members, Duration timeout) {
-        Map<Integer, CompletableFuture<Optional<MemberReport>>> asked = new TreeMap<>();
-        members.forEach((id, address) -> asked.put(
-                id,
-                MemberProbe.report(address, timeout)
-                        .handle((answer, silence) -> Optional.ofNullable(answer).map(MemberProbe.Answer::report))));
-        return new GroupView(asked.entrySet().stream()
-                .map(entry -> new Member(
-                        OptionalInt.of(entry.getKey()),
-                        members.get(entry.getKey()),
-                        entry.getValue().join()))
+    /** @param members all of them, in the order of their ids */
+    private static GroupView ask(List<NodeAddress> members, Duration timeout) {
+        List<CompletableFuture<Optional<MemberReport>>> asked = members.stream()
+                .map(address -> MemberProbe.report(address, timeout)
+                        .handle((answer, silence) -> Optional.ofNullable(answer).map(MemberProbe.Answer::report)))
+                .toList();
+        return new GroupView(IntStream.range(0, members.size())
+                .mapToObj(id -> new Member(
+                        OptionalInt.of(id), members.get(id), asked.get(id).join()))
                 .toList());
     }
 
@@ -149,6 +150,7 @@ public record GroupView(List<Member> members) {
                         .isPresent());
     }
 
+    @Override
     public Optional<String> name() {
         return answering().stream().map(MemberReport::group).findFirst();
     }
@@ -161,5 +163,88 @@ public record GroupView(List<Member> members) {
                 .filter(hint -> !hint.isBlank())
                 .forEach(hints::add);
         return new ArrayList<>(hints);
+    }
+
+    @Override
+    public boolean answers() {
+        return !answering().isEmpty();
+    }
+
+    @Override
+    public String state() {
+        return availability().words();
+    }
+
+    @Override
+    public long progress() {
+        return furthest().map(report -> report.protocol().nextDelivered()).orElse(-1L);
+    }
+
+    @Override
+    public boolean needsAllMembers() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> causeOf(Failure failure, Optional<NodeId> only) {
+        String silent = String.join(", ", notAnswering());
+        if (!answers()) {
+            return Optional.of("no member of the group answers: " + silent);
+        }
+        return availability() == Availability.STALLED && !silent.isEmpty()
+                ? Optional.of(
+                        "the group is blocked: " + countOfAnswering() + ", all are needed; not answering: " + silent)
+                : Optional.empty();
+    }
+
+    @Override
+    public List<Copy> copies(Invocation shell) {
+        // Members may have joined or left since the configuration was written.
+        boolean outdated = answering().stream().anyMatch(report -> report.members() != members.size());
+        GroupView current = outdated ? of(shell.cluster().nodes(), shell.patience()) : this;
+        return current.members.stream()
+                .map(member -> new Copy(
+                        member.id().stream().mapToObj(Integer::toString).findFirst(),
+                        member.report().isPresent(),
+                        index -> MemberProbe.digest(member.address(), index, Invocation.NODE_PATIENCE)))
+                .toList();
+    }
+
+    @Override
+    public LocalProcesses<?> processesIn(Path directory) throws IOException {
+        return LocalGroup.open(LocalGroup.resolved(directory));
+    }
+
+    @Override
+    public boolean isRunning() {
+        return availability() == Availability.RUNNING;
+    }
+
+    @Override
+    public List<NodeAddress> addresses() {
+        return members.stream().map(Member::address).toList();
+    }
+
+    @Override
+    public String prompt() {
+        return isRunning() ? answering().size() + " of " + members.size() : "(" + state() + ")";
+    }
+
+    @Override
+    public void printSummary(Invocation shell) {
+        Optional<MemberReport> furthest = furthest();
+        shell.print(Result.one(
+                Field.everywhere("group", name()),
+                Field.everywhere("standing", availability().words()),
+                Field.everywhere(
+                        "turn", furthest.map(report -> report.protocol().turn())),
+                Field.everywhere("answering", answering().size()),
+                Field.everywhere("members", members().size()),
+                Field.everywhere(
+                        "queues", furthest.map(report -> report.process().queues())),
+                Field.everywhere(
+                        "items", furthest.map(report -> report.process().items())),
+                Field.notPlain("silent", new Cell.Names(notAnswering()))));
+        hints().forEach(shell.output()::remark);
     }
 }

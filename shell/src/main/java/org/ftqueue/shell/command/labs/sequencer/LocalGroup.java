@@ -3,7 +3,6 @@ package org.ftqueue.shell.command.labs.sequencer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,37 +12,30 @@ import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
+import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalProcess;
 import org.ftqueue.shell.local.LocalProcesses;
+import org.ftqueue.shell.targets.Target;
 
 /**
  * A sequencer group whose members are processes of this machine. Its directory has {@code group.yaml}, and {@code N/pid}
  * and {@code N/member.log} of each; the members themselves keep nothing on disk.
  */
-public final class LocalGroup extends LocalProcesses<Integer> {
-    private static final String BUSY = "another 'ftq sequencer local' is starting members";
-
+final class LocalGroup extends LocalProcesses<Integer> implements Target<Integer> {
     private final GroupConfig config;
 
     private LocalGroup(Path root, GroupConfig config) {
-        super(root);
+        super(TargetKind.GROUP, "member", root);
         this.config = config;
     }
 
-    static Path file(Path root) {
-        return root.resolve(ClusterChoice.GROUP_FILE);
-    }
-
-    public static boolean existsIn(Path root) {
-        return Files.exists(file(root));
-    }
-
     public static LocalGroup open(Path root) {
-        if (!existsIn(root)) {
+        if (!TargetKind.GROUP.isIn(root)) {
             throw Failure.configuration("there is no sequencer group in " + root + "; 'ftq sequencer local start --dir "
                     + ShellWord.of(root) + "' makes one");
         }
-        return new LocalGroup(root, GroupConfigFile.read(file(root)));
+        return new LocalGroup(root, GroupConfigFile.read(TargetKind.GROUP.fileIn(root)));
     }
 
     public GroupConfig config() {
@@ -61,12 +53,18 @@ public final class LocalGroup extends LocalProcesses<Integer> {
         return new LocalProcess(
                 own.resolve("pid"),
                 own.resolve("member.log"),
-                List.of("sequencer", file(root()).toString(), member.toString()));
+                List.of("sequencer", TargetKind.GROUP.fileIn(root()).toString(), member.toString()));
     }
 
     @Override
-    String name(Integer member) {
-        return "member " + member;
+    protected List<String> arguments(Integer member) {
+        return List.of(
+                "sequencer",
+                "start",
+                "--config",
+                TargetKind.GROUP.fileIn(root()).toString(),
+                "--id",
+                member.toString());
     }
 
     public GroupView view() {
@@ -79,18 +77,9 @@ public final class LocalGroup extends LocalProcesses<Integer> {
      * @param furtherWords of each member's command line
      */
     public Map<Integer, Process> start(List<String> furtherWords, Environment environment) throws IOException {
-        Map<Integer, Process> started = startDead(
-                ids(),
-                member -> {
-                    List<String> arguments = new ArrayList<>(List.of("sequencer", "start"));
-                    arguments.addAll(List.of("--config", file(root()).toString(), "--id", member.toString()));
-                    arguments.addAll(furtherWords);
-                    return arguments;
-                },
-                BUSY,
-                environment);
+        Map<Integer, Process> started = startDead(ids(), furtherWords, environment);
         if (started.size() < ids().size()) {
-            throw Failure.configuration(BUSY + " in " + root());
+            throw busy();
         }
         Files.writeString(
                 root().resolve(ClusterChoice.FOUNDED_FILE), "'ftq sequencer local' has started this group.\n");
@@ -108,5 +97,38 @@ public final class LocalGroup extends LocalProcesses<Integer> {
                 late -> Optional.of(view()).filter(GroupView::allRun),
                 "not all members run",
                 this::whereLogsAre);
+    }
+
+    @Override
+    public LocalGroup processes() {
+        return this;
+    }
+
+    @Override
+    public Integer member(String word, Invocation shell) {
+        String wanted = shell.state().resolveLast(word, root());
+        List<String> words = ids().stream().map(String::valueOf).toList();
+        if (!words.contains(wanted)) {
+            throw Failure.usage(
+                    "there is no member '" + word + "' in this group; there are " + String.join(", ", words));
+        }
+        return Integer.valueOf(wanted);
+    }
+
+    @Override
+    public void printStatus(Invocation shell) {
+        GroupView view = view();
+        shell.print(MemberTable.of(this, view));
+        view.hints().forEach(shell.output()::remark);
+    }
+
+    @Override
+    public String howToStart(Integer member) {
+        return "'ftq sequencer local start' starts a stopped group";
+    }
+
+    @Override
+    public Restarted restart(Integer member, Invocation shell) {
+        throw Failure.usage("a member cannot come back to a running group; stop the group and start it again");
     }
 }

@@ -11,8 +11,8 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.lab.sequencer.config.GroupConfig;
 import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.lab.sequencer.config.MemberConfig;
-import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.local.FreePorts;
 
 /**
@@ -28,11 +28,12 @@ public record NewGroup(String name, int members, int datagramBytes, boolean stri
      * its address stays what it was, and it keeps its limits.
      */
     public LocalGroup writeTo(Path root) throws IOException {
-        if (Files.exists(root.resolve(ClusterChoice.FILE))) {
+        if (TargetKind.CLUSTER.isIn(root)) {
             throw Failure.configuration(root + " holds a Raft cluster; another --dir makes a sequencer group");
         }
-        Optional<GroupConfig> before =
-                LocalGroup.existsIn(root) ? Optional.of(GroupConfigFile.read(LocalGroup.file(root))) : Optional.empty();
+        Optional<GroupConfig> before = TargetKind.GROUP.isIn(root)
+                ? Optional.of(GroupConfigFile.read(TargetKind.GROUP.fileIn(root)))
+                : Optional.empty();
         List<MemberConfig> all =
                 new ArrayList<>(before.map(GroupConfig::members).orElse(List.of()));
         // As many as there are members, because some may be those that are given already.
@@ -48,7 +49,7 @@ public record NewGroup(String name, int members, int datagramBytes, boolean stri
                 strict,
                 before.flatMap(GroupConfig::multicast),
                 before.map(GroupConfig::limits).orElse(QueueLimits.DEFAULT));
-        Files.writeString(LocalGroup.file(root), GroupConfigFile.write(config));
+        Files.writeString(TargetKind.GROUP.fileIn(root), GroupConfigFile.write(config));
         return LocalGroup.open(root);
     }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
     SequencerCommands.Status.class,
     SequencerStart.class,
     SequencerLeave.class,
-    SequencerLocal.class,
+    LocalGroupCommands.class,
     SequencerDiagram.class
 })
 public final class SequencerCommands extends CommandGroup {
@@ -54,8 +54,8 @@ public final class SequencerCommands extends CommandGroup {
     static final class Status extends ReadingCommand {
         @Override
         protected ExitCode run(Invocation shell) {
-            group(shell.cluster());
-            GroupView view = shell.groupView();
+            ClusterChoice group = group(shell.cluster());
+            GroupView view = shell.look(timeout -> GroupView.of(group, timeout), seen -> !seen.answers());
             shell.print(MemberTable.of(view));
             view.hints().forEach(shell.output()::remark);
             return view.answering().isEmpty() ? ExitCode.UNAVAILABLE : ExitCode.APPLIED;

@@ -7,6 +7,7 @@ import org.ftqueue.shell.command.cluster.ClusterSwitch;
 import org.ftqueue.shell.command.local.TemporaryOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -47,14 +48,14 @@ final class SequencerLocalStart extends ShellCommand implements Trait.StartsTemp
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         Path path = temporary.directory(
-                shell, TemporaryOption.Kind.GROUP, shell.environment().state().defaultGroup());
+                shell, TargetKind.GROUP, shell.environment().state().defaultGroup());
         if (members != null && (members < 1 || members > MAX_MEMBERS)) {
             throw Failure.usage("a local group has 1 to " + MAX_MEMBERS + " members, not " + members);
         }
         int datagramBytes = shape.datagramBytes();
         List<String> further = faults.words();
         Path root = LocalGroup.created(path);
-        if (LocalGroup.existsIn(root)) {
+        if (TargetKind.GROUP.isIn(root)) {
             LocalGroup group = LocalGroup.open(root);
             if (!group.running().isEmpty()) {
                 return alreadyThere(group, shell);

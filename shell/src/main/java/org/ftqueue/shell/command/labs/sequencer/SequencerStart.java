@@ -10,10 +10,12 @@ import org.ftqueue.internal.env.Clock;
 import org.ftqueue.lab.sequencer.GroupLog;
 import org.ftqueue.lab.sequencer.Instruments;
 import org.ftqueue.lab.sequencer.config.GroupConfig;
+import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.lab.sequencer.config.MemberConfig;
 import org.ftqueue.lab.sequencer.node.SequencerNode;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.invocation.Foreground;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.SetOption;
@@ -152,7 +154,8 @@ final class SequencerStart extends ShellCommand {
             if (flag.isPresent()) {
                 throw Failure.usage(flag.get() + " goes with --members; use --set to override a configuration file");
             }
-            return overrides.readGroup(file, shell).config();
+            return GroupConfigFile.read(file, overrides.forFile(TargetKind.GROUP, file, shell))
+                    .config();
         }
         if (overrides.isGiven()) {
             throw Failure.usage("--set goes with --config; with --members, use --group, --datagram and --strict");

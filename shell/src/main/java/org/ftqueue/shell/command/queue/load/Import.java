@@ -76,7 +76,7 @@ final class Import {
     Result run() {
         Failure.refuseDirectory(plan.file());
         if (plan.key().isPresent()) {
-            shell.raftCluster("--key");
+            shell.clusterFor("--key");
         }
         int queueId = idOfQueue(plan, operations);
         return result(work.run(this::position, () -> checkAndLoad(queueId)));
@@ -97,8 +97,7 @@ final class Import {
     }
 
     private Load checkAndLoad(int queueId) throws IOException {
-        int maxBytes = (shell.cluster().isGroup() ? operations.maxCommandBytes() : Envelope.MAX_COMMAND_BYTES)
-                - TRANSACTION_BYTES;
+        int maxBytes = operations.datagramLimit().orElse(Envelope.MAX_COMMAND_BYTES) - TRANSACTION_BYTES;
         try (Spool spool = new Spool(shell.temporaryDirectory())) {
             check(QueueRef.of(queueId), maxBytes, spool);
             ImportKey key = plan.key().map(name -> checkedKey(name, queueId)).orElse(null);
@@ -127,7 +126,7 @@ final class Import {
     }
 
     private void check(QueueRef queue, int maxBytes, Spool spool) throws IOException {
-        boolean toGroup = shell.cluster().isGroup();
+        boolean inDatagrams = operations.datagramLimit().isPresent();
         List<String> remarks = new ArrayList<>();
         NotKept notKept = new NotKept(plan.batch());
         input.read(job -> {
@@ -138,7 +137,7 @@ final class Import {
                     queue,
                     List.of(job.body()),
                     plan.batch().map(job.options()::inBatch).orElse(job.options())));
-            if (toGroup) {
+            if (inDatagrams) {
                 checkForGroup(job, Integer.BYTES + push.length, maxBytes);
             }
             fingerprint.update(push);

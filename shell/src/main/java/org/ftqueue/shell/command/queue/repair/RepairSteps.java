@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.JobCommand.Repair;
@@ -44,9 +45,8 @@ public final class RepairSteps {
         this.fromStart = fromStart;
         this.shell = shell;
         this.operations = operations;
-        this.maxBytes = shell.cluster().isGroup()
-                ? operations.maxCommandBytes() - REQUEST_HEAD_BYTES
-                : QueueCommand.MAX_BATCH_BYTES;
+        OptionalInt datagram = operations.datagramLimit();
+        this.maxBytes = datagram.isPresent() ? datagram.getAsInt() - REQUEST_HEAD_BYTES : QueueCommand.MAX_BATCH_BYTES;
     }
 
     /** Adds a job to the next request. Sends the earlier jobs first if that request is full. */
