@@ -20,6 +20,8 @@ import org.ftqueue.shell.invocation.SetOption;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.restore.PauseOption;
+import org.ftqueue.shell.restore.RestoreNotes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

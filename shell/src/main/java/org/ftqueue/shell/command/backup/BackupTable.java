@@ -10,6 +10,7 @@ import org.ftqueue.node.backup.BackupHeader;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.restore.RestoreNotes;
 import org.ftqueue.statemachine.Replica;
 
 /** What is told of a backup. */

@@ -27,6 +27,8 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.restore.PauseOption;
+import org.ftqueue.shell.restore.RestoreNotes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

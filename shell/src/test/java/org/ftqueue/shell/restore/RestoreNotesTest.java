@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.backup;
+package org.ftqueue.shell.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.backup;
+package org.ftqueue.shell.restore;
 
 import java.util.Optional;
 import org.ftqueue.shell.environment.Failure;
