@@ -22,7 +22,7 @@ public final class RestoreNotes {
     private RestoreNotes() {}
 
     /** Returns when the backup with this state was made, by its cluster's clock; empty below level 3. */
-    static Optional<Instant> date(Replica state) {
+    public static Optional<Instant> date(Replica state) {
         return state.restoredQueues().timeOfDay().map(time -> time.truncatedTo(ChronoUnit.SECONDS));
     }
 
@@ -73,7 +73,7 @@ public final class RestoreNotes {
     }
 
     /** Returns the lines for a recovered state whose queues are about to be paused. */
-    static List<String> ofRecovery(Replica state) {
+    public static List<String> ofRecovery(Replica state) {
         return steps(state, true).stream()
                 .map(line -> line.startsWith(PREFIX) ? line : Character.toUpperCase(line.charAt(0)) + line.substring(1))
                 .toList();
