@@ -99,7 +99,7 @@ class ArchitectureTest {
                     certificate: ENV
                     config: VALUES TEXT TLS
                     records: VALUES ENV TEXT schedule
-                    view: VALUES WIRE TEXT
+                    view: VALUES WIRE
                     observe: VALUES TEXT
                     observe.failure: VALUES WIRE TEXT
                     admin: VALUES WIRE TLS client internal.connection internal.env
@@ -192,6 +192,7 @@ class ArchitectureTest {
             Map.entry("edge.sqs", List.of("com.fasterxml.jackson.core.", "javax.xml.stream.")),
             Map.entry("edge.sqs.action", List.of("com.fasterxml.jackson.core.")),
             Map.entry("edge.sqs.json", List.of("com.fasterxml.jackson.core.")),
+            Map.entry("view", List.of("com.fasterxml.jackson.core.")),
             Map.entry("records", List.of("com.fasterxml.jackson.core.")),
             Map.entry("statemachine", List.of("org.pcollections.", "com.google.re2j.")),
             Map.entry("config", List.of("org.snakeyaml.")),

@@ -82,9 +82,8 @@ class ShellArchitectureTest {
             commands("worker")));
 
     /** The types of the labs, and the client's transport to a sequencer group. */
-    private static final Pattern LAB = Pattern.compile(
-            "org\\.ftqueue\\.(lab\\.|ordering\\.sequencer\\.|wire\\.datagram\\.|client\\.(group\\.|MemberProbe)"
-                    + "|node\\.(Sequencer|Group)|(config|observe)\\.(Effective)?(Group|Member|Multicast|Causal|DataCentre|Link)).*");
+    private static final Pattern LAB =
+            Pattern.compile("org\\.ftqueue\\.(lab|internal\\.udp|internal\\.wire\\.datagram)\\..*");
 
     private static final JavaClasses SHELL = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
-import org.ftqueue.internal.cluster.LargestQueues;
+import org.ftqueue.report.LargestQueues;
 import org.ftqueue.report.RejectionHints;
 
 /**

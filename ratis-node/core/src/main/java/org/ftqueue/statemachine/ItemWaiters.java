@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.internal.queue.WaitState;
-import org.ftqueue.internal.wire.ConnectedWorker;
 import org.ftqueue.report.HeldTake;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.delivery.Next;
+import org.ftqueue.wire.ConnectedWorker;
 
 /**
  * Who on this node waits for an item of which queue. A queue of n items keeps the n longest waiters woken; a woken

@@ -1,14 +1,14 @@
 package org.ftqueue.wire;
 
 import java.util.List;
-import org.ftqueue.internal.cluster.LargestQueues;
-import org.ftqueue.internal.cluster.NodeSpace;
-import org.ftqueue.internal.cluster.QueueSpace;
 import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.internal.wire.QueueFields;
 import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
+import org.ftqueue.report.LargestQueues;
+import org.ftqueue.report.NodeSpace;
+import org.ftqueue.report.QueueSpace;
 
 /** The reply to {@link ClientFrame.AskSpace}; {@code docs/reference/protocol.md} has its bytes. */
 public final class SpaceCodec {

@@ -3,7 +3,6 @@ package org.ftqueue.wire;
 import java.util.List;
 import java.util.function.Predicate;
 import org.ftqueue.api.Label;
-import org.ftqueue.internal.wire.ConnectedWorker;
 
 /**
  * The workers that are connected to one node.

@@ -2,7 +2,6 @@ package org.ftqueue.wire;
 
 import java.util.List;
 import org.ftqueue.internal.wire.ClientFrame;
-import org.ftqueue.internal.wire.ConnectedWorker;
 import org.ftqueue.internal.wire.QueueFields;
 import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.internal.wire.WireReader;

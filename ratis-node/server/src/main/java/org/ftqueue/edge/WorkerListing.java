@@ -15,9 +15,9 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.edge.WorkerConnection.Notes;
 import org.ftqueue.edge.WorkerConnection.Take;
-import org.ftqueue.internal.wire.ConnectedWorker;
 import org.ftqueue.report.LocalView;
 import org.ftqueue.report.QueueLeases;
+import org.ftqueue.wire.ConnectedWorker;
 import org.ftqueue.wire.WorkerList;
 
 /**

@@ -2,10 +2,10 @@ package org.ftqueue.observe;
 
 import java.util.Objects;
 import java.util.Optional;
-import org.ftqueue.internal.cluster.NodeSpace;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.report.MemoryFigures;
 import org.ftqueue.report.NodeDisk;
+import org.ftqueue.report.NodeSpace;
 
 /**
  * Where a node stands at one moment: what its health is judged by and its metrics show.

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.internal.cluster.NodeSpace;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.report.NodeSpace;
 
 /** Where a node stands, as metrics: all of one answer come from one look. Not thread-safe. */
 final class StateMetrics {

@@ -1,6 +1,6 @@
 package org.ftqueue.view;
 
-import org.ftqueue.internal.wire.ConnectedWorker;
+import org.ftqueue.wire.ConnectedWorker;
 
 /** A connected worker in {@code ftq worker list} and in the console. */
 public final class WorkerView {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.ftqueue.config.Overrides;
+import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -79,7 +79,7 @@ public abstract class LocalProcesses<I> {
 
     /** Returns whether an environment variable would override their configuration file. They do not inherit such a variable. */
     protected boolean isSetting(String variable) {
-        return Overrides.isVariable(variable);
+        return ClusterConfigFile.isVariable(variable);
     }
 
     /** Those whose processes exist. */

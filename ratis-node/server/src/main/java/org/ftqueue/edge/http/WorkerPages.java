@@ -11,10 +11,10 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.internal.cluster.Member;
-import org.ftqueue.internal.wire.ConnectedWorker;
 import org.ftqueue.view.View;
 import org.ftqueue.view.ViewJson;
 import org.ftqueue.view.WorkerView;
+import org.ftqueue.wire.ConnectedWorker;
 import org.ftqueue.wire.WorkerList;
 
 /** The workers that are connected to any member, for the console. */

@@ -9,7 +9,6 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.config.RaftConfig;
-import org.ftqueue.internal.cluster.NodeSpace;
 import org.ftqueue.internal.env.Clock;
 import org.ftqueue.internal.env.OutputBudget;
 import org.ftqueue.observe.EventLog;
@@ -28,6 +27,7 @@ import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.ItemMemory;
 import org.ftqueue.ordering.space.Pressure;
 import org.ftqueue.ordering.space.PressureGauge;
+import org.ftqueue.report.NodeSpace;
 import org.jspecify.annotations.Nullable;
 
 /** Connects batcher, admission, pager and the expiry of sessions. They are idle while the engine accepts no requests. Thread-safe. */

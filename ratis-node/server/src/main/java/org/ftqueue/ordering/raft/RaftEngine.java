@@ -34,7 +34,6 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.internal.cluster.Membership;
-import org.ftqueue.internal.cluster.NodeSpace;
 import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.internal.env.OutputBudget;
 import org.ftqueue.observe.EventLog;
@@ -66,6 +65,7 @@ import org.ftqueue.ordering.space.LogBudget;
 import org.ftqueue.ordering.space.MajoritySpace;
 import org.ftqueue.report.Leadership;
 import org.ftqueue.report.NodeDisk;
+import org.ftqueue.report.NodeSpace;
 import org.ftqueue.wire.LogEnd;
 
 /**

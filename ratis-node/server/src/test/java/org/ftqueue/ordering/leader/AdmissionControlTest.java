@@ -21,7 +21,6 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
-import org.ftqueue.internal.cluster.LargestQueues;
 import org.ftqueue.internal.wire.ChatCodec;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.ordering.Backlog;
@@ -35,6 +34,7 @@ import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.ItemMemory;
 import org.ftqueue.ordering.space.MajoritySpace;
 import org.ftqueue.ordering.space.PressureGauge;
+import org.ftqueue.report.LargestQueues;
 import org.junit.jupiter.api.Test;
 
 class AdmissionControlTest {

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.ftqueue.admin.NodeProbe;
-import org.ftqueue.internal.cluster.LargestQueues;
-import org.ftqueue.internal.cluster.NodeSpace;
-import org.ftqueue.internal.cluster.QueueSpace;
+import org.ftqueue.report.LargestQueues;
+import org.ftqueue.report.NodeSpace;
+import org.ftqueue.report.QueueSpace;
 import org.ftqueue.shell.environment.ClusterView;
 
 /**

@@ -11,12 +11,12 @@ import java.util.concurrent.ExecutionException;
 import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.internal.wire.ConnectedWorker;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.wire.ConnectedWorker;
 import org.ftqueue.wire.WorkerList;
 
 /**

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.ftqueue.api.Label;
-import org.ftqueue.internal.cluster.LargestQueues;
-import org.ftqueue.internal.cluster.NodeSpace;
-import org.ftqueue.internal.cluster.QueueSpace;
+import org.ftqueue.report.LargestQueues;
+import org.ftqueue.report.NodeSpace;
+import org.ftqueue.report.QueueSpace;
 import org.ftqueue.wire.SpaceCodec;
 import org.junit.jupiter.api.Test;
 

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.ftqueue.internal.cluster.LargestQueues;
-import org.ftqueue.internal.cluster.NodeSpace;
-import org.ftqueue.internal.cluster.QueueSpace;
 import org.ftqueue.ordering.SpaceOwner;
+import org.ftqueue.report.LargestQueues;
+import org.ftqueue.report.NodeSpace;
+import org.ftqueue.report.QueueSpace;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the owners that hold most of the heap, or of the disk. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CausalWireDocumentTest {
     private static final Path DOCUMENT = Path.of("../docs/labs/causal-wire.md");
     private static final List<String> PACKAGES =
-            List.of("wire.", "lab.causal.", "lab.causal.wire.", "lab.causal.node.");
+            List.of("internal.wire.", "lab.causal.", "lab.causal.wire.", "lab.causal.node.");
 
     private static List<String> lines;
 

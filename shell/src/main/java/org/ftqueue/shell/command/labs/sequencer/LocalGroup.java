@@ -43,6 +43,11 @@ final class LocalGroup extends LocalProcesses<Integer> implements Target<Integer
     }
 
     @Override
+    protected boolean isSetting(String variable) {
+        return GroupConfigFile.isVariable(variable);
+    }
+
+    @Override
     public List<Integer> ids() {
         return config.ids();
     }

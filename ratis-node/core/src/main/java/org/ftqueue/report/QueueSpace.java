@@ -1,4 +1,4 @@
-package org.ftqueue.internal.cluster;
+package org.ftqueue.report;
 
 import org.ftqueue.api.Label;
 

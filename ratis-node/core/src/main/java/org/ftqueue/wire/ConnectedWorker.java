@@ -1,4 +1,4 @@
-package org.ftqueue.internal.wire;
+package org.ftqueue.wire;
 
 import java.util.List;
 import java.util.Locale;
