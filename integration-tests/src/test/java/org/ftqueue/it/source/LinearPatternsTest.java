@@ -36,8 +36,8 @@ class LinearPatternsTest {
             // only the build runs them
             "shell.packaging.",
             // hints that a node makes of a label and a group, which have fixed limits
-            "api.RejectionHints.FULL",
-            "api.RejectionHints.GROUP_FULL");
+            "report.RejectionHints.FULL",
+            "report.RejectionHints.GROUP_FULL");
 
     @Test
     void noPatternIsQuadratic() throws Exception {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Alert rules and dashboard ask for metrics that there are; {@code MetricsDocumentTest} compares the document with a node. */
 class WatchingFilesTest {
     private static final Path CONFIGURATION = Path.of("../../conf");
-    private static final String GUIDE = "../docs/operating/monitoring.md";
+    private static final String GUIDE = "../ratis-node/docs/operating/monitoring.md";
     private static final Pattern ENTRY = Pattern.compile("(?m)^### (\\w+)\n\n(Critical\\. )?[^#\\s]");
     private static final Pattern METRIC = Pattern.compile("\\b(?:ftqueue|jvm|process|system)_[a-z0-9_]+");
 
