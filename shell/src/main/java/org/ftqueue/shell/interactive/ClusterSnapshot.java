@@ -20,57 +20,44 @@ import org.ftqueue.shell.targets.TargetView;
  * What the shell knows of its cluster between two commands; may be a second old.
  *
  * @param name     what people call the cluster; empty if none is chosen
- * @param leader   empty unless {@code availability} is led
+ * @param state    as the prompt shows it
  * @param addresses of the nodes, for clients
- * @param availability what the nodes' answers say of the cluster
  * @param users     names of chat accounts, a thousand at most
- * @param group     how it is, if it is a sequencer group, which nobody leads
  */
 public record ClusterSnapshot(
         Optional<String> name,
-        Optional<Leader> leader,
-        Availability availability,
+        State state,
         List<String> nodes,
         List<String> addresses,
         List<Queue> queues,
-        List<String> users,
-        Optional<GroupState> group) {
+        List<String> users) {
 
     /** So many times as long as the first. */
     private static final int SECOND_LOOK = 4;
 
-    /** @param words in the prompt */
-    public record GroupState(String words, boolean running) {}
+    /** @param well false if the prompt shows the words as a warning */
+    public record State(String words, boolean well) {
+        public static final State UNREACHABLE = leaderless(Availability.UNREACHABLE);
 
-    /** @param missesMember whether a member is {@linkplain NodeHealth#isLost lost}; the prompt waits too briefly to count a missing answer */
-    public record Leader(String id, long term, boolean missesMember) {
-        /** Creates one that hears all members. */
-        public Leader(String id, long term) {
-            this(id, term, false);
+        static State of(Health health) {
+            // The prompt waits only briefly for the nodes, so a missing answer alone is no fault.
+            boolean well = health.nodes().stream().noneMatch(NodeHealth::isLost);
+            return health.leader()
+                    .map(leader -> new State(leader.id() + "* t" + leader.term() + (well ? "" : " (degraded)"), well))
+                    .orElseGet(() -> leaderless(health.availability()));
+        }
+
+        private static State leaderless(Availability availability) {
+            return new State("(" + availability.words() + ")", false);
         }
     }
 
     public record Queue(int id, String label) {}
 
-    /** Of a Raft cluster. */
-    public ClusterSnapshot(
-            Optional<String> name,
-            Optional<Leader> leader,
-            Availability availability,
-            List<String> nodes,
-            List<String> addresses,
-            List<Queue> queues,
-            List<String> users) {
-        this(name, leader, availability, nodes, addresses, queues, users, Optional.empty());
-    }
-
-    public static final ClusterSnapshot NO_CLUSTER = new ClusterSnapshot(
-            Optional.empty(), Optional.empty(), Availability.UNREACHABLE, List.of(), List.of(), List.of(), List.of());
+    public static final ClusterSnapshot NO_CLUSTER =
+            new ClusterSnapshot(Optional.empty(), State.UNREACHABLE, List.of(), List.of(), List.of(), List.of());
 
     public ClusterSnapshot {
-        if (leader.isPresent() != (availability == Availability.LED)) {
-            throw new IllegalArgumentException("leader " + leader + " of a cluster that is " + availability.words());
-        }
         nodes = List.copyOf(nodes);
         addresses = List.copyOf(addresses);
         queues = List.copyOf(queues);
@@ -78,12 +65,9 @@ public record ClusterSnapshot(
     }
 
     public static ClusterSnapshot of(ClusterChoice choice, ClusterView view, List<Queue> queues, List<String> users) {
-        Health health = Health.of(view);
-        boolean missesMember = health.nodes().stream().anyMatch(NodeHealth::isLost);
         return new ClusterSnapshot(
                 Optional.of(choice.title(view.name())),
-                health.leader().map(status -> new Leader(status.id().value(), status.term(), missesMember)),
-                health.availability(),
+                State.of(Health.of(view)),
                 view.members().stream()
                         .flatMap(member -> member.id().stream())
                         .map(NodeId::value)
@@ -113,21 +97,18 @@ public record ClusterSnapshot(
         }
         return new ClusterSnapshot(
                 Optional.of(choice.title(lab.name())),
-                Optional.empty(),
-                Availability.UNREACHABLE,
+                new State(lab.prompt(), lab.isRunning()),
                 List.of(),
                 lab.addresses().stream().map(NodeAddress::toString).toList(),
                 List.of(),
-                List.of(),
-                Optional.of(new GroupState(lab.prompt(), lab.isRunning())));
+                List.of());
     }
 
     /** What a file says of a cluster that was not asked. */
     static ClusterSnapshot of(ClusterConfig config) {
         return new ClusterSnapshot(
                 Optional.of(config.name()),
-                Optional.empty(),
-                Availability.UNREACHABLE,
+                State.UNREACHABLE,
                 config.nodes().stream().map(node -> node.id().value()).toList(),
                 config.nodes().stream().map(NodeConfig::binaryAddress).toList(),
                 List.of(),
@@ -135,7 +116,7 @@ public record ClusterSnapshot(
     }
 
     ClusterSnapshot with(List<Queue> seenQueues, List<String> seenUsers) {
-        return new ClusterSnapshot(name, leader, availability, nodes, addresses, seenQueues, seenUsers, group);
+        return new ClusterSnapshot(name, state, nodes, addresses, seenQueues, seenUsers);
     }
 
     /**
@@ -143,21 +124,11 @@ public record ClusterSnapshot(
      * {@code (unreachable)}. Of a group {@code ftq:demo 3 of 3> }, or {@code (joining)}, {@code (stalled)}.
      */
     public String prompt() {
-        return "ftq:" + name.map(known -> known + " " + state()).orElse("(no cluster)") + "> ";
+        return "ftq:" + name.map(known -> known + " " + state.words()).orElse("(no cluster)") + "> ";
     }
 
     /** What of the prompt deserves a warning; empty if all is well. */
     Optional<String> warning() {
-        boolean well = leader.filter(known -> !known.missesMember()).isPresent()
-                || group.filter(GroupState::running).isPresent();
-        return name.isPresent() && !well ? Optional.of(state()) : Optional.empty();
-    }
-
-    private String state() {
-        if (group.isPresent()) {
-            return group.get().words();
-        }
-        return leader.map(known -> known.id() + "* t" + known.term() + (known.missesMember() ? " (degraded)" : ""))
-                .orElse("(" + availability.words() + ")");
+        return name.isPresent() && !state.well() ? Optional.of(state.words()) : Optional.empty();
     }
 }

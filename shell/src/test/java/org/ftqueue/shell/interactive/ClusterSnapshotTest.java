@@ -1,7 +1,6 @@
 package org.ftqueue.shell.interactive;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,33 +9,36 @@ import org.ftqueue.shell.command.labs.sequencer.Groups;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Views;
-import org.ftqueue.shell.health.Availability;
 import org.junit.jupiter.api.Test;
 
 class ClusterSnapshotTest {
+    private static final ClusterView.Member CANDIDATE =
+            Views.member(Views.Node.of(1).candidate());
 
     @Test
     void thePromptNamesTheClusterItsLeaderAndTheTerm() {
-        ClusterSnapshot led = glance(Optional.of(new ClusterSnapshot.Leader("n2", 7)), Availability.LED);
-        assertThat(led.prompt()).isEqualTo("ftq:demo n2* t7> ");
+        ClusterSnapshot led = glance(Views.healthy());
+        assertThat(led.prompt()).isEqualTo("ftq:demo n1* t7> ");
         assertThat(led.warning()).isEmpty();
     }
 
     @Test
     void thePromptSaysWhatIsMissing() {
-        assertThat(glance(Optional.empty(), Availability.NO_LEADER).prompt()).isEqualTo("ftq:demo (no leader)> ");
-        assertThat(glance(Optional.empty(), Availability.NO_QUORUM).prompt()).isEqualTo("ftq:demo (no quorum)> ");
-        ClusterSnapshot unreachable = glance(Optional.empty(), Availability.UNREACHABLE);
-        assertThat(unreachable.prompt()).isEqualTo("ftq:demo (unreachable)> ");
+        assertThat(glance(Views.of(CANDIDATE, Views.member(Views.Node.of(2).candidate())))
+                        .prompt())
+                .isEqualTo("ftq:demo (no leader)> ");
+        assertThat(glance(Views.of(CANDIDATE, Views.dead(2), Views.dead(3))).prompt())
+                .isEqualTo("ftq:demo (no quorum)> ");
+        ClusterSnapshot unreachable = glance(Views.healthy().silent());
+        assertThat(unreachable.prompt()).isEqualTo("ftq:127.0.0.1:7201 (unreachable)> ");
         assertThat(unreachable.warning()).contains("(unreachable)");
         assertThat(ClusterSnapshot.NO_CLUSTER.prompt()).isEqualTo("ftq:(no cluster)> ");
     }
 
     @Test
     void aLeaderThatAMajorityDoesNotAnswerIsNone() {
-        assertThatThrownBy(() -> glance(Optional.of(new ClusterSnapshot.Leader("n2", 7)), Availability.NO_QUORUM))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no quorum");
+        ClusterView alone = Views.of(Views.member(Views.Node.of(1).leads()), Views.dead(2), Views.dead(3));
+        assertThat(glance(alone).prompt()).isEqualTo("ftq:demo (no quorum)> ");
     }
 
     @Test
@@ -60,10 +62,13 @@ class ClusterSnapshotTest {
     }
 
     private static ClusterSnapshot leaderHearsN3(long millis) {
-        ClusterView view = Views.of(
+        return glance(Views.of(
                 Views.member(Views.Node.of(1).leads().hears(0, 12, millis)),
                 Views.member(Views.Node.of(2)),
-                Views.dead(3));
+                Views.dead(3)));
+    }
+
+    private static ClusterSnapshot glance(ClusterView view) {
         ClusterChoice choice = new ClusterChoice(
                 ClusterChoice.Source.CONNECT_OPTION,
                 List.of(view.members().get(0).address()),
@@ -78,10 +83,5 @@ class ClusterSnapshotTest {
                 view.members().stream().map(GroupView.Member::address).toList(),
                 Optional.empty());
         return ClusterSnapshot.of(choice, view);
-    }
-
-    private static ClusterSnapshot glance(Optional<ClusterSnapshot.Leader> leader, Availability availability) {
-        return new ClusterSnapshot(
-                Optional.of("demo"), leader, availability, List.of(), List.of(), List.of(), List.of());
     }
 }

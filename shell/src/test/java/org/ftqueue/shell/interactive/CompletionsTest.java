@@ -12,7 +12,6 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.TestEnvironment;
-import org.ftqueue.shell.health.Availability;
 import org.ftqueue.shell.repl.LineParser;
 import org.ftqueue.shell.repl.UnfinishedStatement;
 import org.junit.jupiter.api.Test;
@@ -25,8 +24,7 @@ import picocli.CommandLine;
 class CompletionsTest {
     private static final ClusterSnapshot GLANCE = new ClusterSnapshot(
             Optional.of("demo"),
-            Optional.of(new ClusterSnapshot.Leader("n2", 7)),
-            Availability.LED,
+            new ClusterSnapshot.State("n2* t7", true),
             List.of("n1", "n2", "n3"),
             List.of("h:7201", "h:7202"),
             List.of(
@@ -194,7 +192,7 @@ class CompletionsTest {
                 .mapToObj(i -> new ClusterSnapshot.Queue(i, "label-" + i))
                 .toList();
         ClusterSnapshot large = new ClusterSnapshot(
-                Optional.of("demo"), Optional.empty(), Availability.NO_LEADER, List.of(), List.of(), many, List.of());
+                Optional.of("demo"), ClusterSnapshot.State.UNREACHABLE, List.of(), List.of(), many, List.of());
         Completions slow = new Completions(TREE, () -> large, (queue, states) -> List.of());
         assertThat(slow.at(List.of("queue", "size"), "label-99")).hasSize(111);
     }

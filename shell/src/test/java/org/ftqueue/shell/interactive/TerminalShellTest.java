@@ -21,7 +21,6 @@ import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.TestEnvironment;
-import org.ftqueue.shell.health.Availability;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.ExternalTerminal;
@@ -37,13 +36,7 @@ class TerminalShellTest {
     private static final String CONTROL_C = "\u0003";
     private static final String CONTROL_D = "\u0004";
     private static final ClusterSnapshot GLANCE = new ClusterSnapshot(
-            Optional.of("demo"),
-            Optional.of(new ClusterSnapshot.Leader("n2", 7)),
-            Availability.LED,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of());
+            Optional.of("demo"), new ClusterSnapshot.State("n2* t7", true), List.of(), List.of(), List.of(), List.of());
 
     @TempDir
     private Path state;

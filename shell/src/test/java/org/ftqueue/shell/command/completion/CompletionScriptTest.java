@@ -11,7 +11,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.shell.environment.TestEnvironment;
-import org.ftqueue.shell.health.Availability;
 import org.ftqueue.shell.interactive.ClusterSnapshot;
 import org.ftqueue.shell.interactive.ShellCompletions;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompletionScriptTest {
     private static final ClusterSnapshot GLANCE = new ClusterSnapshot(
             Optional.of("demo"),
-            Optional.empty(),
-            Availability.UNREACHABLE,
+            ClusterSnapshot.State.UNREACHABLE,
             List.of("n1", "n2", "n3"),
             List.of(),
             List.of(
