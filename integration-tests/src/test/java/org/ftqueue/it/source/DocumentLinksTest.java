@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ftqueue.Sources;
 import org.junit.jupiter.api.Test;
 
 /** Every link of a page leads to a file that is there, and to a heading that it has. */
@@ -87,7 +88,8 @@ class DocumentLinksTest {
             for (Path entry : top.toList()) {
                 if (entry.toString().endsWith(".md")) {
                     pages.add(entry);
-                } else if (Files.exists(entry.resolve("pom.xml"))) {
+                } else if (Sources.modules().stream()
+                        .anyMatch(module -> module.getName(1).equals(entry.getFileName()))) {
                     pages.addAll(below(entry, 1));
                     pages.addAll(below(entry.resolve("docs"), 3));
                 }

@@ -8,6 +8,7 @@ package org.ftqueue.api;
  * @param more  whether another step is needed
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public record GroupStep(long count, long end, boolean more) {
 
     /** The {@code end} in the request for a first step. */

@@ -10,6 +10,7 @@ import org.ftqueue.internal.queue.SentReport;
  *
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public sealed interface JobCommand extends QueueCommand.OnJob {
 
     /**

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
  * @param note         for people, at most {@link Identity#MAX_NAME_BYTES} bytes of UTF-8; may be empty
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public record RevokedCertificate(String serialNumber, String note) {
     /** How many a cluster keeps. */
     public static final int MAX_COUNT = 2_000;

@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public sealed interface Seen {
     /** Returns whether this can be the condition of the command. */
     boolean fits(QueueCommand command);

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * @param failedAtMillis the time of its last failure
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public record SeenJob(ItemId id, long pushedAtMillis, long failedAtMillis) {
     private static final Pattern FORM = Pattern.compile("([^@]+)@([0-9]{1,18})/([0-9]{1,18})");
 

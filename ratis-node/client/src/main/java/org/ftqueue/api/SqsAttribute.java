@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  *
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public enum SqsAttribute {
     VISIBILITY_TIMEOUT("VisibilityTimeout", 0, 43_200, "30"),
     DELAY_SECONDS("DelaySeconds", 0, 900, "0"),

@@ -18,6 +18,7 @@ import org.ftqueue.internal.queue.SqsReplies;
  *
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public final class SqsCommands {
     /** Most messages in one command. */
     public static final int MAX_BATCH = 10;

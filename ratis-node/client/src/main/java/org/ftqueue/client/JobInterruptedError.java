@@ -5,6 +5,7 @@ package org.ftqueue.client;
  * cancelled or no longer leased to it. It is an {@link Error} so that {@code catch (Exception e)} lets it pass. A handler that catches it
  * is not acknowledged.
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public final class JobInterruptedError extends Error {
     private static final long serialVersionUID = 1L;
 

@@ -9,6 +9,7 @@ import org.ftqueue.internal.worker.RemoteWork;
  * <p>The worker then tries other items. {@link Worker#ended} completes with this exception after three different items in a row, or
  * if no other item is ready and the handler has not worked yet.
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public final class WorkerFaultException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

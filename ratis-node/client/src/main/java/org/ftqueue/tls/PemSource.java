@@ -14,6 +14,7 @@ import org.ftqueue.internal.tls.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /** Keys and certificates in PEM format: a file, or the text itself. Its messages never quote the content. Immutable. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public final class PemSource {
     private static final int MAX_BYTES = 1 << 20;
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param key         its private key; empty if that is in {@code certificate}
  * @param authority   the trusted CAs, roots or intermediates; empty to trust the self-signed ones in {@code certificate}
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public record TlsFiles(PemSource certificate, Optional<PemSource> key, Optional<PemSource> authority) {
     /** The name of the certificate in a directory of cert-manager. */
     public static final String CERTIFICATE = "tls.crt";

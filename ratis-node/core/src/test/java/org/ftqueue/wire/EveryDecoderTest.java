@@ -47,9 +47,7 @@ class EveryDecoderTest {
             "ChatCodec.createsAccount",
             "TaskName.of",
             "TransactionOps.isTransaction",
-            "RequestList.wantsDetails",
-            "MemberChange.isOne",
-            "MemberChange.decode");
+            "RequestList.wantsDetails");
 
     /** Parts of what is listed, public for another package. */
     private static final Set<String> PARTS = Set.of(
@@ -96,12 +94,12 @@ class EveryDecoderTest {
             "chat-snapshot",
             "backup");
 
-    /** Public methods of the package that take bytes and nothing else. */
+    /** Public methods of both packages {@code wire} that take bytes and nothing else. */
     private static Set<String> methodsThatTakeBytes() {
         Set<String> methods = new TreeSet<>();
         new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages(WireReader.class.getPackageName())
+                .importPackages(WireReader.class.getPackageName(), EveryDecoderTest.class.getPackageName())
                 .forEach(type -> Arrays.stream(type.reflect().getDeclaredMethods())
                         .filter(EveryDecoderTest::takesBytes)
                         .forEach(method -> methods.add(type.getSimpleName() + "." + method.getName())));

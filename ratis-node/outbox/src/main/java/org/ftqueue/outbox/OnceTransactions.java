@@ -9,6 +9,7 @@ import javax.sql.DataSource;
  *
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public interface OnceTransactions {
     /** Calls the steps in their order on this thread, with one connection. An exception before the commit rolls back. */
     void commit(Steps steps) throws Exception;

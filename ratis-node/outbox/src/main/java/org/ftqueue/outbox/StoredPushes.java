@@ -44,6 +44,7 @@ import org.ftqueue.internal.worker.RelayAccess;
  *
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public final class StoredPushes {
     /** Is added to {@code check_at_ms} until the cluster is known to have the pushes, so no cleanup deletes the row. */
     static final long UNCONFIRMED = 1L << 62;

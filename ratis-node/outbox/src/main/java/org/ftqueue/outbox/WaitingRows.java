@@ -13,6 +13,7 @@ import javax.sql.DataSource;
  *
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public final class WaitingRows {
     private final OutboxTable table;
 

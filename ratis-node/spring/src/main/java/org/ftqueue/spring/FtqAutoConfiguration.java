@@ -38,6 +38,7 @@ import org.springframework.util.ClassUtils;
  */
 @AutoConfiguration
 @EnableConfigurationProperties(FtqProperties.class)
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
 public final class FtqAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
