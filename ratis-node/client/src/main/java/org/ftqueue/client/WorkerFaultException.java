@@ -46,7 +46,11 @@ public final class WorkerFaultException extends RuntimeException {
         return this;
     }
 
-    /** @hidden */
+    /**
+     * Returns who has caused the fault.
+     *
+     * @hidden
+     */
     public RemoteWork.Blame blame() {
         return blame;
     }
