@@ -21,6 +21,7 @@ import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.internal.text.Durations;
 import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.shell.command.work.route.RemoteWorker;
 import org.ftqueue.shell.command.work.route.RouteAddress;
 import org.ftqueue.shell.command.work.route.RouteWorker;
 import org.ftqueue.shell.environment.ClusterChoice;

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.ftqueue.internal.env.DaemonThreads;
-import org.ftqueue.shell.command.work.RemoteWorker;
 import org.ftqueue.shell.environment.Failure;
 
 /**

@@ -16,7 +16,6 @@ import org.ftqueue.internal.worker.RemoteWork;
 import org.ftqueue.internal.worker.RemoteWork.AttemptFailure;
 import org.ftqueue.internal.worker.RemoteWork.Blame;
 import org.ftqueue.internal.worker.RemoteWork.Keeps;
-import org.ftqueue.shell.command.work.RemoteWorker;
 
 /**
  * Gets the outcome of one request, or decides what its absence means for the job. A request cannot be killed. So a job that may still run

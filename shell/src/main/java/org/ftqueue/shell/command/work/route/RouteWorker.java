@@ -23,7 +23,6 @@ import org.ftqueue.internal.worker.RemoteWork.AttemptFailure;
 import org.ftqueue.internal.worker.RemoteWork.Blame;
 import org.ftqueue.internal.worker.RemoteWork.Keeps;
 import org.ftqueue.records.PushRecord;
-import org.ftqueue.shell.command.work.RemoteWorker;
 import org.ftqueue.shell.environment.Failures;
 
 /** The handler that posts each job to a route, and applies its outcome. Leases, retries and stops are those of every {@link Worker}. */

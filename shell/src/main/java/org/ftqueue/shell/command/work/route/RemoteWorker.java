@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.work;
+package org.ftqueue.shell.command.work.route;
 
 import java.util.concurrent.Executor;
 import org.ftqueue.api.QueueRef;
