@@ -3,6 +3,7 @@ package org.ftqueue.shell.invocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,7 @@ public final class ShellState {
     private @Nullable Load load;
     private boolean loadOfPrompt;
     private @Nullable Victim last;
+    private Fault.@Nullable Listener faults;
 
     /**
      * A node, member or data centre that was killed, paused or isolated.
@@ -97,10 +99,25 @@ public final class ShellState {
         load = null;
     }
 
-    /** Tells the load, if there is one, that a fault such as {@code kill n2} is about to begin. */
-    public synchronized void beforeFault(String fault) {
+    /** Tells this listener of all later faults and repairs, in place of an earlier listener. */
+    public synchronized void tellFaults(Fault.Listener listener) {
+        faults = listener;
+    }
+
+    /** Tells the load and the listener that a fault is about to begin. */
+    public synchronized void beforeFault(Fault fault) {
         if (load != null) {
-            load.fault(fault);
+            load.fault(fault.text());
+        }
+        if (faults != null) {
+            faults.began(fault);
+        }
+    }
+
+    /** Tells the listener that these subjects no longer have a fault of this kind. */
+    public synchronized void repaired(Fault.Kind kind, List<String> subjects) {
+        if (faults != null) {
+            faults.repaired(kind, subjects);
         }
     }
 

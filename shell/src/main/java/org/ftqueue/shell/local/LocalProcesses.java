@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,11 @@ public abstract class LocalProcesses<I> {
     /** As messages have it. */
     public String name(I id) {
         return noun + " " + id;
+    }
+
+    /** Returns the {@link #name} of each. */
+    public final List<String> names(Collection<I> some) {
+        return some.stream().map(this::name).toList();
     }
 
     /** Returns the arguments of {@code ftq} that run one of them. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellState;
 import org.ftqueue.shell.local.LocalProcess;
@@ -13,8 +14,8 @@ import org.ftqueue.shell.local.LocalProcesses;
 import org.ftqueue.shell.render.Result;
 
 /**
- * A Raft cluster, sequencer group or causal run whose members are processes of this machine. Its faults print nothing, and tell the
- * shell's load before they begin. Methods block, and are for the thread of the command.
+ * A Raft cluster, sequencer group or causal run whose members are processes of this machine. Its faults and repairs print nothing,
+ * and tell the {@link ShellState}. Methods block, and are for the thread of the command.
  *
  * @param <I> the id of a member
  */
@@ -43,7 +44,7 @@ public interface Target<I> {
 
     /** Sends SIGKILL to a member, and waits until its process has exited. Returns the pid. */
     default long kill(I id, ShellState state) throws IOException, InterruptedException {
-        long pid = fault("kill", Signal.KILL, id, state);
+        long pid = fault(Fault.Kind.DOWN, "kill", Signal.KILL, id, state);
         if (!processes().process(id).awaitDead(System.nanoTime() + LocalProcess.GRACE.toNanos())) {
             throw new Failure(ExitCode.REJECTED, processes().name(id) + " (pid " + pid + ") has not exited");
         }
@@ -52,25 +53,28 @@ public interface Target<I> {
 
     /** Sends SIGSTOP to a member. Returns the pid. */
     default long pause(I id, ShellState state) throws IOException, InterruptedException {
-        return fault("pause", Signal.STOP, id, state);
+        return fault(Fault.Kind.PAUSED, "pause", Signal.STOP, id, state);
     }
 
     /** Sends SIGCONT to a member. Returns the pid. */
-    default long resume(I id) throws IOException, InterruptedException {
+    default long resume(I id, ShellState state) throws IOException, InterruptedException {
         long pid = pid(id);
         send(Signal.CONT, id);
+        state.repaired(Fault.Kind.PAUSED, List.of(processes().name(id)));
         return pid;
     }
 
     /** Stops all members, and returns those that were running. */
     default List<I> stop(ShellState state) throws IOException, InterruptedException {
-        state.beforeFault("stop");
+        state.beforeFault(
+                new Fault(Fault.Kind.DOWN, processes().names(processes().ids()), "stop"));
         return processes().stop();
     }
 
-    private long fault(String verb, Signal signal, I id, ShellState state) throws IOException, InterruptedException {
+    private long fault(Fault.Kind kind, String verb, Signal signal, I id, ShellState state)
+            throws IOException, InterruptedException {
         long pid = pid(id);
-        state.beforeFault(verb + " " + processes().name(id));
+        state.beforeFault(Fault.of(kind, verb, processes().name(id)));
         send(signal, id);
         state.hit(new ShellState.Victim(processes().root(), id.toString()));
         return pid;

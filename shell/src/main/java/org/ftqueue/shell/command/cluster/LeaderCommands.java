@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.cluster;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.NodeName;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
@@ -56,7 +58,9 @@ final class LeaderCommands {
 
     private static ExitCode handOver(Invocation shell, Optional<NodeId> to) throws InterruptedException {
         var cluster = shell.clusterFor(to.isPresent() ? "'cluster transfer'" : "'cluster step-down'");
-        shell.state().beforeFault(to.map(id -> "transfer " + id).orElse("step-down"));
+        shell.state()
+                .beforeFault(to.map(id -> Fault.of(Fault.Kind.HANDOVER, "transfer", id.value()))
+                        .orElseGet(() -> new Fault(Fault.Kind.HANDOVER, List.of(), "step-down")));
         NodeId leader = new ClusterAdmin(cluster.nodes(), shell.deadline()).handOver(to);
         return shell.print(Result.one(Field.everywhere("leader", leader.value())));
     }
@@ -84,7 +88,9 @@ final class LeaderCommands {
             Member member = MemberChange.begin(shell, "cluster drain").named(node);
             if (!undo) {
                 awaitOthers(member.id(), shell);
-                shell.state().beforeFault("drain " + member.id());
+                shell.state()
+                        .beforeFault(Fault.of(
+                                Fault.Kind.HANDOVER, "drain", member.id().value()));
             }
             new ClusterAdmin(shell.cluster().nodes(), shell.deadline()).drain(member, !undo);
             return shell.print(

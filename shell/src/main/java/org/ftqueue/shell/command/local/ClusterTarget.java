@@ -2,10 +2,12 @@ package org.ftqueue.shell.command.local;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.internal.env.LinkFault;
@@ -15,6 +17,7 @@ import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.health.Health;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.NodeRoles;
 import org.ftqueue.shell.invocation.ShellState;
@@ -71,8 +74,9 @@ public record ClusterTarget(LocalCluster cluster) implements Target<NodeId> {
 
     @Override
     public Restarted restart(NodeId id, Invocation shell) throws IOException, InterruptedException {
-        shell.state().beforeFault("restart " + id);
+        shell.state().beforeFault(Fault.of(Fault.Kind.DOWN, "restart", id.value()));
         Process process = cluster.restart(id, shell.environment());
+        shell.state().repaired(Fault.Kind.DOWN, List.of(id.value()));
         boolean cutOff = links().isolated().contains(id);
         Optional<NodeStatus> status = cutOff ? Optional.empty() : Optional.of(cluster.awaitCaughtUp(id, process));
         return new Restarted(
@@ -90,13 +94,14 @@ public record ClusterTarget(LocalCluster cluster) implements Target<NodeId> {
     @Override
     public List<NodeId> stop(ShellState state) throws IOException, InterruptedException {
         List<NodeId> stopped = Target.super.stop(state);
-        heal(link -> true);
+        heal(link -> true, state);
         return stopped;
     }
 
     /** Cuts or slows one link. */
     public void disturb(Link link, LinkFault fault, ShellState state) throws IOException, InterruptedException {
-        state.beforeFault("link " + link.one() + " " + link.other() + " " + LocalLinkCommands.state(fault));
+        String text = "link " + link.one() + " " + link.other() + " " + LocalLinkCommands.state(fault);
+        state.beforeFault(new Fault(Fault.Kind.NETWORK, List.of(name(link)), text));
         links().set(Set.of(link), fault);
     }
 
@@ -111,16 +116,31 @@ public record ClusterTarget(LocalCluster cluster) implements Target<NodeId> {
         if (between.isEmpty()) {
             throw Failure.usage("there is no other node to cut off from " + names);
         }
-        state.beforeFault("isolate " + names);
+        state.beforeFault(new Fault(Fault.Kind.NETWORK, cluster.names(nodes), "isolate " + names));
         links().set(between, LinkFault.CUT);
         state.hit(new ShellState.Victim(
                 cluster.root(), nodes.get(nodes.size() - 1).value()));
         return between;
     }
 
-    /** Restores normal traffic on the chosen links. */
-    public void heal(Predicate<Link> chosen) throws IOException, InterruptedException {
+    /** Restores normal traffic on the chosen links. The isolation of a node is repaired when none of its links is cut. */
+    public void heal(Predicate<Link> chosen, ShellState state) throws IOException, InterruptedException {
         LocalLinks links = links();
-        links.set(links.all().keySet().stream().filter(chosen).toList(), LinkFault.NONE);
+        List<Link> healed = links.all().keySet().stream().filter(chosen).toList();
+        links.set(healed, LinkFault.NONE);
+        Map<Link, LinkFault> left = links.faults();
+        Stream<String> connected = cluster.ids().stream()
+                .filter(node -> left.entrySet().stream()
+                        .noneMatch(
+                                link -> link.getValue().cut() && link.getKey().joins(node)))
+                .map(NodeId::value);
+        state.repaired(
+                Fault.Kind.NETWORK,
+                Stream.concat(connected, healed.stream().map(ClusterTarget::name))
+                        .toList());
+    }
+
+    private static String name(Link link) {
+        return link.one() + "–" + link.other();
     }
 }

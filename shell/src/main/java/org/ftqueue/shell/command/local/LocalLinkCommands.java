@@ -119,7 +119,7 @@ final class LocalLinkCommands {
             switch (wanted) {
                 case "cut" -> cluster.disturb(link, LinkFault.CUT, shell.state());
                 case "slow" -> slow(cluster, link, shell);
-                case "heal" -> cluster.heal(link::equals);
+                case "heal" -> cluster.heal(link::equals, shell.state());
                 default -> {
                     // It is shown in any case.
                 }
@@ -212,7 +212,7 @@ final class LocalLinkCommands {
             ClusterTarget cluster = cluster(shell);
             Collection<NodeId> named = cluster.members(nodes, shell);
             Predicate<Link> meant = link -> named.isEmpty() || named.stream().anyMatch(link::joins);
-            cluster.heal(meant);
+            cluster.heal(meant, shell.state());
             return show(cluster.links(), meant, shell);
         }
     }

@@ -28,6 +28,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.AllowUserOption;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.SetOption;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -112,6 +113,7 @@ final class LocalStart extends ShellCommand implements Trait.StartsTemporary {
         cluster = cluster.with(settings(flag -> true));
         LocalCertificates.complete(cluster);
         Map<NodeId, Process> started = cluster.startDead(cluster.ids(), shell.environment());
+        shell.state().repaired(Fault.Kind.DOWN, cluster.names(started.keySet()));
         // One that is cut off follows nobody, however long it is waited for.
         Map<NodeId, Process> awaited = new LinkedHashMap<>(started);
         awaited.keySet().removeAll(LocalLinks.in(cluster.directory()).isolated());

@@ -146,7 +146,7 @@ public abstract class LocalTree extends CommandGroup implements Trait.OnThisMach
     public static final class Resume extends MemberFault {
         @Override
         public <I> void apply(Target<I> target, I id, Invocation shell) throws IOException, InterruptedException {
-            shell.print(done(id, target.resume(id), "resumed"));
+            shell.print(done(id, target.resume(id, shell.state()), "resumed"));
         }
     }
 

@@ -17,6 +17,7 @@ import org.ftqueue.lab.causal.wire.LinkChange;
 import org.ftqueue.shell.command.labs.causal.client.ClientFailure;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Cell;
@@ -147,10 +148,19 @@ final class CausalLink extends ReadingCommand {
     }
 
     private static ExitCode change(DataCentreConfig origin, LinkConfig link, LinkChange change, Invocation shell) {
+        List<String> subject = List.of(link.from() + " to " + link.to());
+        if (change instanceof LinkChange.Cut) {
+            shell.state()
+                    .beforeFault(
+                            new Fault(Fault.Kind.NETWORK, subject, "link " + link.from() + " " + link.to() + " cut"));
+        }
         try {
             DataCentreStatus status = CausalOperator.change(
                             RunView.address(origin), link.to(), change, shell.deadline())
                     .join();
+            if (change instanceof LinkChange.Heal) {
+                shell.state().repaired(Fault.Kind.NETWORK, subject);
+            }
             return shell.print(result(rows(status, Optional.of(link))));
         } catch (CompletionException e) {
             throw ClientFailure.of("data centre " + origin.id(), e.getCause());

@@ -10,6 +10,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.environment.Trait;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import picocli.CommandLine.Command;
@@ -58,6 +59,7 @@ final class CausalLocalStart extends ShellCommand implements Trait.StartsTempora
         RunOption.refuseConnect(shell);
         LocalRun run = openOrCreate(path, shell);
         Map<Integer, Process> started = run.startDead(run.ids(), shell.environment());
+        shell.state().repaired(Fault.Kind.DOWN, run.names(started.keySet()));
         shell.environment().state().setCurrentRun(run.root());
         RunView view = run.awaitLinked(started);
         if (started.isEmpty() && shell.output().forPeople()) {

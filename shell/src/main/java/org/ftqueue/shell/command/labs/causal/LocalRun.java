@@ -12,6 +12,7 @@ import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.shell.command.local.LocalTree;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.TargetKind;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalProcess;
 import org.ftqueue.shell.local.LocalProcesses;
@@ -118,8 +119,9 @@ final class LocalRun extends LocalProcesses<Integer> implements Target<Integer> 
 
     @Override
     public Restarted restart(Integer id, Invocation shell) throws IOException, InterruptedException {
-        shell.state().beforeFault("restart " + name(id));
+        shell.state().beforeFault(Fault.of(Fault.Kind.DOWN, "restart", name(id)));
         Process process = restart(id, shell.environment());
+        shell.state().repaired(Fault.Kind.DOWN, List.of(name(id)));
         awaitLinked(Map.of(id, process));
         return new Restarted(LocalTree.done(id, process.pid(), "restarted"), Optional.empty());
     }

@@ -9,6 +9,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.TargetKind;
 import org.ftqueue.shell.environment.Trait;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import picocli.CommandLine.Command;
@@ -65,6 +66,7 @@ final class SequencerLocalStart extends ShellCommand implements Trait.StartsTemp
         LocalGroup group =
                 new NewGroup(TemporaryOption.name(shell, root), count, datagramBytes, shape.strict()).writeTo(root);
         var started = group.start(further, shell.environment());
+        shell.state().repaired(Fault.Kind.DOWN, group.names(started.keySet()));
         GroupView view = group.awaitRunning(started);
         faults.seed().ifPresent(seed -> {
             // The output of a failed test must have it.
