@@ -19,6 +19,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.environment.StandardOutput;
+import org.ftqueue.shell.invocation.ChaosSeeds;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.DashAsFile;
 import org.ftqueue.shell.invocation.FailureReport;
@@ -185,10 +186,11 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
      *
      * @param transcript gets all output and errors, and in a test each line of the script
      */
-    int runInNewShell(Path script, BatchReader.Mode mode, PrintStream transcript) {
+    int runInNewShell(Path script, BatchReader.Mode mode, PrintStream transcript, ChaosSeeds seeds) {
         Environment world = environment.ofNewShell(transcript);
         environment.state().temporary().ifPresent(world.state()::useTemporary);
-        FtqRoot shell = new FtqRoot(world, new Clients(), new ShellState(world), InputUse.SCRIPT, Optional.empty());
+        ShellState ofShell = new ShellState(world, seeds);
+        FtqRoot shell = new FtqRoot(world, new Clients(), ofShell, InputUse.SCRIPT, Optional.empty());
         shell.options = invocation().options().forNewShell();
         shell.current = new FailureReport(transcript, List.of());
         ScriptContext ofScript = new ScriptContext(false, mode == BatchReader.Mode.TEST, mode, context.files());

@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.ftqueue.shell.command.test.CapturedOutput;
 import org.ftqueue.shell.command.test.JunitReport;
 import org.ftqueue.shell.command.test.TestFiles;
 import org.ftqueue.shell.command.test.TestRun;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.ChaosSeeds;
 import org.ftqueue.shell.invocation.GracefulShutdown;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.render.Cell;
@@ -63,7 +65,9 @@ final class TestCommand extends NestingCommand {
             .column(Column.everywhere("passed"), TestRun::passed)
             .column(Column.everywhere("code"), TestRun::code)
             .column(Column.everywhere("seconds"), run -> new Cell.Real(run.seconds(), 1))
-            .column(Column.everywhere("cause"), run -> run.passed() ? Optional.empty() : run.cause());
+            .column(Column.everywhere("cause"), run -> run.passed() ? Optional.empty() : run.cause())
+            .column(Column.everywhere("seed"), TestRun::seed)
+            .column(Column.everywhere("rerun"), TestRun::rerun);
 
     @Parameters(
             arity = "1..*",
@@ -73,6 +77,12 @@ final class TestCommand extends NestingCommand {
 
     @Option(names = "--repeat", paramLabel = "N", description = "Run each script N times (default: 1).")
     private int repeat = 1;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Seed for each 'chaos' that has none, to repeat a failure (default: a new one for each run).")
+    private @Nullable Long seed;
 
     @Option(names = "--junit", paramLabel = "FILE", description = "Also write the results as JUnit XML, for CI.")
     private @Nullable Path junit;
@@ -143,16 +153,18 @@ final class TestCommand extends NestingCommand {
         PrintStream out = live ? transcript.streamAlsoTo(shell.environment().err()) : transcript.stream();
         Optional<StatusLine> status = live ? Optional.empty() : shell.statusLine();
         status.ifPresent(line -> line.show("running " + script));
+        ChaosSeeds seeds = new ChaosSeeds(seed == null ? OptionalLong.empty() : OptionalLong.of(seed));
         long startNanos = System.nanoTime();
         int code;
         try {
-            code = root().runInNewShell(script, Mode.CHECK, out);
-            code = code == 0 ? root().runInNewShell(script, Mode.TEST, out) : code;
+            code = root().runInNewShell(script, Mode.CHECK, out, seeds);
+            code = code == 0 ? root().runInNewShell(script, Mode.TEST, out, seeds) : code;
         } finally {
             status.ifPresent(StatusLine::close);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-        return new TestRun(script, repetition, code, took, code == 0 ? List.of() : lastLines(transcript));
+        return new TestRun(
+                script, repetition, code, took, code == 0 ? List.of() : lastLines(transcript), seeds.firstUsed());
     }
 
     private static List<String> lastLines(CapturedOutput transcript) {
@@ -166,7 +178,7 @@ final class TestCommand extends NestingCommand {
     /** Data comes at the end, so a person who waits for it gets these lines on standard error. */
     private static void tell(TestRun run, Invocation shell) {
         List<String> lines = new ArrayList<>(List.of(run.line()));
-        run.transcript().forEach(line -> lines.add(("    " + line.replace("\t", "  ")).stripTrailing()));
+        run.details().forEach(line -> lines.add(("    " + line.replace("\t", "  ")).stripTrailing()));
         for (String line : lines) {
             if (shell.output().format().isData()) {
                 new ErrorLines(shell.environment().err()).remark(line);

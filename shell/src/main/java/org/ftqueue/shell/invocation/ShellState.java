@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.internal.text.ShellWord;
@@ -28,6 +29,7 @@ public final class ShellState {
     private static final Duration TIME_TO_END = Duration.ofSeconds(3);
 
     private final Environment environment;
+    private final ChaosSeeds seeds;
     private final Thread owner = Thread.currentThread();
     private final Thread hook = new Thread(this::onSignal, "end-of-shell");
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -48,7 +50,18 @@ public final class ShellState {
 
     /** Creates the state of the shell that the calling thread runs, and ends with {@link #end}. */
     public ShellState(Environment environment) {
+        this(environment, new ChaosSeeds(OptionalLong.empty()));
+    }
+
+    /** Does the same for a test, whose runner chooses and reports the seeds. */
+    public ShellState(Environment environment, ChaosSeeds seeds) {
         this.environment = environment;
+        this.seeds = seeds;
+    }
+
+    /** Returns the seeds of this shell's {@code chaos} commands. */
+    public ChaosSeeds seeds() {
+        return seeds;
     }
 
     /**

@@ -128,8 +128,13 @@ public final class JunitReport {
         xml.writeAttribute("time", seconds(run.seconds()));
         if (!run.passed()) {
             xml.writeStartElement("failure");
-            xml.writeAttribute("message", legal(run.cause()));
-            for (String line : run.transcript()) {
+            xml.writeAttribute(
+                    "message",
+                    legal(run.cause()
+                            + run.rerun()
+                                    .map("; to repeat these faults: "::concat)
+                                    .orElse("")));
+            for (String line : run.details()) {
                 xml.writeCharacters(legal(line) + "\n");
             }
             xml.writeEndElement();
