@@ -136,6 +136,7 @@ public final class ServerSockets extends Sockets {
     /** Creates a channel that can listen on these event loops. It marks the connections of other users with {@link UserRefusal#KEY}. */
     public ServerChannel newPort() {
         ServerChannel port = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+        IsolatedCallers.forPort().ifPresent(port.pipeline()::addFirst);
         if (users.checks()) {
             port.pipeline().addFirst(new UserGate(users));
         }

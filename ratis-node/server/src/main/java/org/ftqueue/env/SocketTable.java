@@ -39,9 +39,14 @@ public interface SocketTable {
      * One socket.
      *
      * @param user the id of the user who has created it; meaningless unless {@code live}, since Linux lists a closed socket as root's
-     * @param live whether a process still has it open
+     * @param inode by which {@code /proc/PID/fd} names it; 0 if no process has it open
      */
-    record Row(Ends ends, long user, boolean live) {
+    record Row(Ends ends, long user, long inode) {
+        /** Returns whether a process still has it open. */
+        public boolean live() {
+            return inode != 0;
+        }
+
         /** Returns whether it waits for connections. */
         public boolean listens() {
             return ends.remote().getPort() == 0;
@@ -92,8 +97,7 @@ public interface SocketTable {
             StringTokenizer columns = new StringTokenizer(line);
             Ends ends = new Ends(address(after(1, columns)), address(columns.nextToken()));
             long user = Long.parseLong(after(4, columns));
-            String inode = after(1, columns);
-            return new Row(ends, user, !inode.equals("0"));
+            return new Row(ends, user, Long.parseLong(after(1, columns)));
         } catch (NoSuchElementException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IOException("the table of sockets has a row of an unknown form: " + line, e);
         }

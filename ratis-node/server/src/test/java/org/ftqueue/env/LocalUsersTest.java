@@ -55,7 +55,7 @@ class LocalUsersTest {
     }
 
     private void list(int port, long user, boolean live) {
-        rows.add(new Row(new Ends(caller(port), PORT), user, live));
+        rows.add(new Row(new Ends(caller(port), PORT), user, live ? 1 : 0));
     }
 
     private void read() {
@@ -87,7 +87,7 @@ class LocalUsersTest {
     @Test
     void aClosedSocketIsNotRootsAndTheNodesOwnEndIsNotTheCallers() {
         list(1, 0, false);
-        rows.add(new Row(new Ends(PORT, caller(2)), 1000, true));
+        rows.add(new Row(new Ends(PORT, caller(2)), 1000, 1));
 
         assertThat(refusalOf(1).orElseThrow()).contains("no process on its machine has this connection open");
         assertThat(refusalOf(2).orElseThrow()).contains("no process on its machine has this connection open");
@@ -113,7 +113,7 @@ class LocalUsersTest {
 
     @Test
     void oneReadingServesAllWhoWaitAndNoMoreThanTheLimitWait() {
-        IntStream.rangeClosed(1, SocketOwners.MAX_WAITING).forEach(port -> list(port, 1000, true));
+        IntStream.rangeClosed(1, SocketOwners.MAX_WAITING).forEach(port -> list(port, 1000, 1));
         List<CompletableFuture<Optional<UserRefusal>>> verdicts = IntStream.rangeClosed(1, SocketOwners.MAX_WAITING)
                 .mapToObj(port -> users.check(PORT, caller(port)))
                 .toList();

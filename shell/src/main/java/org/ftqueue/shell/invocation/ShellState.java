@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.shell.app.Programs;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -33,6 +34,7 @@ public final class ShellState {
     private final Thread owner = Thread.currentThread();
     private final Thread hook = new Thread(this::onSignal, "end-of-shell");
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final Programs programs;
     private volatile boolean signalled;
     private boolean hooked;
     private @Nullable TemporaryDirectory temporary;
@@ -57,11 +59,17 @@ public final class ShellState {
     public ShellState(Environment environment, ChaosSeeds seeds) {
         this.environment = environment;
         this.seeds = seeds;
+        this.programs = new Programs(environment, new ProgramFaults(this));
     }
 
     /** Returns the seeds of this shell's {@code chaos} commands. */
     public ChaosSeeds seeds() {
         return seeds;
+    }
+
+    /** Returns the programs that {@code app start} has started. */
+    public Programs programs() {
+        return programs;
     }
 
     /**

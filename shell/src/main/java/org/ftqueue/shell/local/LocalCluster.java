@@ -133,6 +133,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
 
     /** Starts a node that the file knows and the cluster does not; returns when it waits to be added. */
     public void startJoining(NodeId id, Environment environment) throws IOException, InterruptedException {
+        new IsolatedPrograms(directory).extendToNewNode();
         Process started = process(id).start(arguments(id, List.of("--join")), this::isSetting, environment);
         await(
                 Map.of(id, started),

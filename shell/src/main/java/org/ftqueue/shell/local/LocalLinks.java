@@ -1,9 +1,7 @@
 package org.ftqueue.shell.local;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.NodeId;
@@ -20,7 +17,6 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.internal.env.LinkFault;
 import org.ftqueue.internal.env.LinkFaultsFile;
-import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 
 /**
@@ -28,11 +24,6 @@ import org.ftqueue.shell.environment.Failure;
  * is done to a link holds until it is healed, also for nodes that start later.
  */
 public final class LocalLinks {
-    /** For a node that is busy, or just starting. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
-
     private final LocalDirectory directory;
     private final ClusterConfig config;
 
@@ -126,18 +117,12 @@ public final class LocalLinks {
                     "the nodes of this cluster talk through gRPC, whose links cannot be cut or slowed"
                             + " down; that works without raft.throughGrpc in " + directory.clusterFile());
         }
-        try (FileChannel channel =
-                FileChannel.open(directory.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            // Until the channel is closed: a node takes one change after the other.
-            channel.lock();
-            for (NodeConfig node : config.nodes()) {
-                write(node.id(), links, fault);
+        List<NodeId> nodes = config.nodes().stream().map(NodeConfig::id).toList();
+        NodeFiles.change(directory, nodes, node -> directory.links(node).isPending(), () -> {
+            for (NodeId node : nodes) {
+                write(node, links, fault);
             }
-            long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
-            for (NodeConfig node : config.nodes()) {
-                awaitInForce(node.id(), deadlineNanos);
-            }
-        }
+        });
     }
 
     private void write(NodeId node, Collection<Link> links, LinkFault fault) throws IOException {
@@ -156,19 +141,6 @@ public final class LocalLinks {
         if (!now.equals(before)) {
             Files.createDirectories(file.path().getParent());
             file.write(now);
-        }
-    }
-
-    /** One that is paused or dead does it when it goes on. */
-    private void awaitInForce(NodeId node, long deadlineNanos) throws InterruptedException {
-        while (directory.links(node).isPending() && directory.process(node).state() == LocalProcess.State.RUNNING) {
-            if (System.nanoTime() > deadlineNanos) {
-                throw new Failure(
-                        ExitCode.UNAVAILABLE,
-                        node + " has not applied the change within " + PATIENCE.toSeconds() + " s; 'ftq local restart "
-                                + node + "' applies it");
-            }
-            TimeUnit.NANOSECONDS.sleep(BETWEEN_LOOKS.toNanos());
         }
     }
 }

@@ -55,7 +55,25 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
         TERM,
         KILL,
         STOP,
-        CONT
+        CONT;
+
+        /** Sends it to these processes, and returns whether all have got it. After SIGSTOP, waits until they stand still. */
+        boolean sendTo(List<Long> pids) throws IOException, InterruptedException {
+            // The shell's own kill: the program of that name is not installed everywhere, and Java knows two signals.
+            List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -s \"$0\" \"$@\"", name()));
+            pids.forEach(pid -> command.add(pid.toString()));
+            int code = ChildProcesses.builder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
+            if (this == STOP && (code == 0 || pids.size() > 1)) {
+                for (long pid : pids) {
+                    awaitStopped(pid);
+                }
+            }
+            return code == 0;
+        }
     }
 
     /** The pid, if the process exists; one that was killed exists as long as one of its threads waits for a disk. */
@@ -190,18 +208,8 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
         if (pid.isEmpty()) {
             return true;
         }
-        // The shell's own kill: the program of that name is not installed everywhere, and Java knows two signals.
-        int code = ChildProcesses.builder(
-                        List.of("sh", "-c", "kill -s \"$0\" \"$1\"", signal.name(), Long.toString(pid.getAsLong())))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start()
-                .waitFor();
-        if (code == 0 && signal == Signal.STOP) {
-            awaitStopped(pid.getAsLong());
-        }
         // It also fails if the process has ended meanwhile.
-        return code == 0 || !pid().equals(pid);
+        return signal.sendTo(List.of(pid.getAsLong())) || !pid().equals(pid);
     }
 
     /** On a busy machine, a process answers further requests until one of its threads has taken the signal. */

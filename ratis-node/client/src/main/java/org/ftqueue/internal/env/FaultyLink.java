@@ -4,6 +4,8 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.ChannelInputShutdownReadComplete;
 import io.netty.util.ReferenceCountUtil;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
@@ -16,13 +18,14 @@ import java.util.function.Supplier;
  * Holds back what one connection carries while its link is cut or slow, and keeps the order. Who sends into a cut link notices
  * nothing, as with a network that loses packets. Only the end of the connection is told at once, whatever the link is like.
  */
-final class FaultyLink extends ChannelDuplexHandler {
+public class FaultyLink extends ChannelDuplexHandler {
     private final Supplier<LinkFault> fault;
     private final Clock clock;
     private final Direction there = new Direction();
     private final Direction back = new Direction();
 
-    FaultyLink(Supplier<LinkFault> fault, Clock clock) {
+    /** Creates the handler for one connection. It asks {@code fault} for each message, on the event thread. */
+    public FaultyLink(Supplier<LinkFault> fault, Clock clock) {
         this.fault = fault;
         this.clock = clock;
     }
@@ -67,7 +70,20 @@ final class FaultyLink extends ChannelDuplexHandler {
         if (back.isFree()) {
             context.fireChannelRead(message);
         } else {
-            back.hold(context, message, context::fireChannelRead);
+            // Handlers such as that of HTTP/2 flush their answers only at the end of a read.
+            back.hold(context, message, late -> context.fireChannelRead(late).fireChannelReadComplete());
+        }
+    }
+
+    /** A peer that closes only its sending side does so after its last bytes. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        boolean endOfInput =
+                event instanceof ChannelInputShutdownEvent || event instanceof ChannelInputShutdownReadComplete;
+        if (endOfInput && !back.isFree()) {
+            back.hold(context, event, context::fireUserEventTriggered);
+        } else {
+            context.fireUserEventTriggered(event);
         }
     }
 

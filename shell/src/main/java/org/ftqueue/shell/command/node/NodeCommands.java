@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.env.IsolatedCallers;
 import org.ftqueue.internal.env.LinkFaults;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
@@ -18,6 +19,7 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.SetOption;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
+import org.ftqueue.shell.local.IsolatedPrograms;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,6 +97,7 @@ public final class NodeCommands extends CommandGroup {
             }
             if (links != null) {
                 LinkFaults.ofProcess().follow(links);
+                IsolatedCallers.follow(IsolatedPrograms.beside(links), IsolatedPrograms::sockets);
             }
             StartMode startMode = empty == null ? StartMode.REFUSE : empty.join ? StartMode.JOIN : StartMode.BOOTSTRAP;
             FtqNode node = empty == null && InstalledStart.appliesTo(file)

@@ -1,34 +1,24 @@
 package org.ftqueue.shell.command.work;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunSocket;
-import org.ftqueue.shell.environment.SearchPath;
+import org.ftqueue.shell.local.Launcher;
+import org.ftqueue.shell.local.ProcessTree;
+import org.ftqueue.shell.local.Watchdog;
 
-/**
- * The program that does the work. Where the system has {@code setsid}, each run leads a session of its own: Ctrl-C is for
- * {@code ftq} and not for what it started, and whatever a run started can be ended with it.
- */
+/** The program that does the work. */
 final class Program implements AutoCloseable {
-    private static final int ATTEMPTS = 5;
-
-    /** The time keeps a later worker with the same pid from the marks of this one. */
-    private static final String MARKS = ProcessHandle.current().pid() + "-" + System.currentTimeMillis() + "-";
-
-    private static final String SOCKETS = "ftq-run-" + MARKS;
-    private static final AtomicLong RUNS = new AtomicLong();
+    private static final String SOCKETS = "ftq-run-" + ProcessTree.MARKS;
 
     private final List<String> command;
     private final Supplier<Map<String, String>> secrets;
@@ -56,33 +46,11 @@ final class Program implements AutoCloseable {
     static Program of(
             List<String> words, Supplier<Map<String, String>> secrets, ProgramCluster cluster, Environment environment)
             throws IOException {
-        String name = words.get(0);
-        if (!isThere(name, environment)) {
-            throw Failure.configuration(
-                    name.contains(File.separator)
-                            ? name + ": no such program, or not an executable one"
-                            : "there is no program '" + name + "' on the PATH");
-        }
-        List<String> inherited = ErrorTail.secretsIn(environment.variables());
-        if (!SearchPath.has("setsid", environment)) {
-            return new Program(words, secrets, inherited, cluster, Watchdog.none());
-        }
-        List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(words);
-        return new Program(
-                List.copyOf(command),
-                secrets,
-                inherited,
-                cluster,
-                Watchdog.start(Path.of(System.getProperty("java.io.tmpdir"), SOCKETS)));
-    }
-
-    private static boolean isThere(String name, Environment environment) {
-        if (!name.contains(File.separator)) {
-            return SearchPath.has(name, environment);
-        }
-        Path file = Path.of(name);
-        return Files.isRegularFile(file) && Files.isExecutable(file);
+        List<String> command = Launcher.command(words, environment);
+        Watchdog watchdog = Launcher.hasSessions(environment)
+                ? Watchdog.ofWorker(Path.of(System.getProperty("java.io.tmpdir"), SOCKETS))
+                : Watchdog.none();
+        return new Program(command, secrets, ErrorTail.secretsIn(environment.variables()), cluster, watchdog);
     }
 
     /** Returns the secrets in the variables of a run. */
@@ -103,7 +71,7 @@ final class Program implements AutoCloseable {
         try {
             Files.write(file, input);
             ProcessBuilder builder = ChildProcesses.builder(command).redirectInput(file.toFile());
-            String mark = MARKS + RUNS.incrementAndGet();
+            String mark = ProcessTree.newMark();
             cluster.nameIn(builder.environment());
             builder.environment().putAll(secrets.get());
             builder.environment().keySet().removeIf(ItemVariables::isOfAnItem);
@@ -112,32 +80,14 @@ final class Program implements AutoCloseable {
                 builder.environment().remove("TRACESTATE");
             }
             builder.environment().putAll(variables);
-            builder.environment().put(ProcessTree.MARK, mark);
-            Process run = begin(builder);
+            builder.environment().put(ProcessTree.RUN_MARK, mark);
+            Process run = Launcher.start(builder);
             watchdog.begun(run, mark);
-            return new ProgramRun(run, new ProcessTree(run.toHandle(), mark), () -> watchdog.ended(run, mark));
+            return new ProgramRun(
+                    run, new ProcessTree(run.toHandle(), ProcessTree.RUN_MARK, mark), () -> watchdog.ended(run, mark));
         } finally {
             // No exception here: the program may run already.
             file.toFile().delete();
-        }
-    }
-
-    /**
-     * Until the run leads its own session, Ctrl-C reaches it, and the helper by which Java starts it. Then nothing was started, and
-     * the item is not to blame.
-     *
-     * <p>One at a time: a helper has all pipes that are open when it begins. If this process died, two of them would hold each
-     * other's pipe and that of the watchdog, wait for ever, and no run would be ended.
-     */
-    private static synchronized Process begin(ProcessBuilder builder) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return builder.start();
-            } catch (IOException e) {
-                if (attempt == ATTEMPTS || !String.valueOf(e.getMessage()).contains("spawn helper")) {
-                    throw e;
-                }
-            }
         }
     }
 

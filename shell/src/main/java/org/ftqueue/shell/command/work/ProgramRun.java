@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.shell.local.ProcessTree;
 
 /**
  * One run of the program, on the thread that waits for it. Its output is looked for again and again rather than read to the end: the

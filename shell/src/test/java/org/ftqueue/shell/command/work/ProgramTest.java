@@ -17,6 +17,8 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.shell.environment.TestEnvironment;
+import org.ftqueue.shell.local.ProcessTree;
+import org.ftqueue.shell.local.Watchdog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -149,12 +151,12 @@ class ProgramTest {
                     case "hashCode" -> 0;
                     default -> false;
                 });
-        new ProcessTree(ended, "ended").end(Duration.ofSeconds(2));
+        new ProcessTree(ended, ProcessTree.RUN_MARK, "ended").end(Duration.ofSeconds(2));
         assertThat(running()).hasSize(1);
 
         Process watched = leadSession("watched");
         Files.createFile(Files.createDirectory(directory.resolve("run-1")).resolve("socket"));
-        try (Watchdog watchdog = Watchdog.start(directory.resolve("run-"))) {
+        try (Watchdog watchdog = Watchdog.ofWorker(directory.resolve("run-"))) {
             watchdog.ended(stranger, "ended");
             watchdog.begun(watched, "watched");
         }
