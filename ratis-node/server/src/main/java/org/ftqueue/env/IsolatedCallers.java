@@ -1,5 +1,6 @@
 package org.ftqueue.env;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class IsolatedCallers {
     private static final long FILE_LOOK_MILLIS = 50;
 
+    /** Clients wait for answers long before this. A program that sends on regardless must not fill the heap. */
+    private static final long MAX_HELD_BYTES = 16 << 20;
+
     private static volatile @Nullable IsolatedCallers ofProcess;
 
     private final FollowedFile file;
@@ -53,6 +57,36 @@ public final class IsolatedCallers {
         Caller(Ends socket) {
             this.socket = socket;
         }
+    }
+
+    /** The first handler of a connection. */
+    private final class Gate extends FaultyLink {
+        private final Caller caller;
+        private long heldBytes;
+
+        Gate(Caller caller) {
+            super(() -> isCut(caller) ? LinkFault.CUT : LinkFault.NONE, Clock.system());
+            this.caller = caller;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            heldBytes = isCut(caller) && message instanceof ByteBuf bytes ? heldBytes + bytes.readableBytes() : 0;
+            super.channelRead(context, message);
+            if (heldBytes > MAX_HELD_BYTES) {
+                var unused = context.close();
+            }
+        }
+
+        @Override
+        public void channelUnregistered(ChannelHandlerContext context) {
+            callers.remove(caller);
+            context.fireChannelUnregistered();
+        }
+    }
+
+    private boolean isCut(Caller caller) {
+        return !programs.isEmpty() && !caller.free;
     }
 
     private IsolatedCallers(FollowedFile file, Function<List<String>, Set<Long>> sockets) throws IOException {
@@ -87,18 +121,7 @@ public final class IsolatedCallers {
         if (connection.remoteAddress() instanceof InetSocketAddress remote
                 && connection.localAddress() instanceof InetSocketAddress local) {
             Caller caller = new Caller(new Ends(remote, local));
-            connection
-                    .pipeline()
-                    .addFirst(
-                            new FaultyLink(
-                                    () -> programs.isEmpty() || caller.free ? LinkFault.NONE : LinkFault.CUT,
-                                    Clock.system()) {
-                                @Override
-                                public void channelUnregistered(ChannelHandlerContext context) {
-                                    callers.remove(caller);
-                                    context.fireChannelUnregistered();
-                                }
-                            });
+            connection.pipeline().addFirst(new Gate(caller));
             callers.add(caller);
             if (!programs.isEmpty()) {
                 arrivals.release();

@@ -42,7 +42,7 @@ final class App {
         boolean restartsFailed();
 
         /** Fails the script. */
-        void failed(String why);
+        void failed(String name, String why);
     }
 
     /** Creates a program that does not run yet. All its processes inherit the {@code mark}. */
@@ -96,8 +96,10 @@ final class App {
         Cause cause = code == 0 ? Cause.FINISHED : restartDue ? Cause.FAILED_AND_RESTARTS : Cause.FAILED;
         finish(ended, cause);
         if (cause == Cause.FAILED) {
-            owner.failed("the program '" + name + "' has exited by itself with code " + code
-                    + launch.advice().map("; "::concat).orElse(""));
+            owner.failed(
+                    name,
+                    "the program '" + name + "' has exited by itself with code " + code
+                            + launch.advice().map("; "::concat).orElse(""));
         }
     }
 
@@ -124,7 +126,7 @@ final class App {
                 start();
             }
         } catch (IOException | Failure e) {
-            owner.failed("the program '" + name + "' could not be restarted: " + e.getMessage());
+            owner.failed(name, "the program '" + name + "' could not be restarted: " + e.getMessage());
         }
     }
 

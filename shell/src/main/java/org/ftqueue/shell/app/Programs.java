@@ -8,12 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class Programs {
     /** The number of lines that are kept of each program. */
     public static final int KEPT_LINES = OutputTail.MAX_LINES;
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
     private final Environment environment;
     private final Faults faults;
@@ -128,15 +132,28 @@ public final class Programs {
         return app.start();
     }
 
-    /** Runs a program to its end, and returns its exit code. Nothing of it runs afterwards, whatever this throws. */
-    public int run(Launch launch, OutputStream out, OutputStream err) throws IOException, InterruptedException {
+    /**
+     * Runs a program to its end, and returns its exit code; empty if the time is up. Nothing of it runs afterwards, whatever this throws.
+     *
+     * @throws Failure if a program in the background fails meanwhile
+     */
+    public OptionalInt run(Launch launch, Duration timeout, OutputStream out, OutputStream err)
+            throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
         Execution run = begin(launch);
         try {
             run.read(run.process().getInputStream(), from -> from.transferTo(out));
             run.read(run.process().getErrorStream(), from -> from.transferTo(err));
-            return run.process().waitFor();
+            while (!run.process().waitFor(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS)) {
+                requireNoFailure();
+                if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
+                    return OptionalInt.empty();
+                }
+            }
+            return OptionalInt.of(run.process().exitValue());
         } finally {
             finish(run);
+            out.flush();
         }
     }
 
@@ -238,21 +255,32 @@ public final class Programs {
         }
     }
 
-    /** Returns whether a program has ever failed, and was not restarted automatically. */
-    public boolean hasFailed() {
-        return events.failed;
+    /** Returns the message for each program that has ever failed without an automatic restart, by its name. */
+    public Map<String, String> failures() {
+        return new TreeMap<>(events.failed);
     }
 
-    /** Returns the message for the next failed program that was not reported yet. */
-    public Optional<String> nextFailure() {
-        return Optional.ofNullable(events.failures.poll());
+    /** Returns the messages for the failures that were not taken yet. The shell reports them after each command. */
+    public List<String> takeFailures() {
+        List<String> taken = new ArrayList<>();
+        for (String next = events.untold.poll(); next != null; next = events.untold.poll()) {
+            taken.add(next);
+        }
+        return taken;
     }
 
-    /** Throws a {@link Failure} if a program has failed that was not reported yet. A command that waits calls this in each round. */
+    /** Throws a {@link Failure} if a program's failure was not taken yet. A command that waits calls this in each round. */
     public void requireNoFailure() {
-        Optional<String> failure = nextFailure();
-        if (failure.isPresent()) {
-            throw new Failure(ExitCode.REJECTED, failure.get());
+        String failure = events.untold.peek();
+        if (failure != null) {
+            throw new Failure(ExitCode.REJECTED, failure);
+        }
+    }
+
+    /** Removes the programs, which have ended, from the files of their nodes. Unlike {@link #heal}, this is no repair. */
+    public void removeIsolation() throws IOException, InterruptedException {
+        for (App app : all()) {
+            app.heal();
         }
     }
 
@@ -294,9 +322,9 @@ public final class Programs {
 
     private static final class Events implements App.Owner {
         private final List<ProgramListener> listeners = new CopyOnWriteArrayList<>();
-        private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+        private final Queue<String> untold = new ConcurrentLinkedQueue<>();
+        private final Map<String, String> failed = new ConcurrentHashMap<>();
         private volatile boolean restarts;
-        private volatile boolean failed;
 
         @Override
         public boolean restartsFailed() {
@@ -304,9 +332,9 @@ public final class Programs {
         }
 
         @Override
-        public void failed(String why) {
-            failed = true;
-            failures.add(why);
+        public void failed(String name, String why) {
+            failed.putIfAbsent(name, why);
+            untold.add(why);
         }
 
         @Override

@@ -62,7 +62,14 @@ record CommandInput(FtqRoot root, List<String> expressions, Optional<Path> file,
         }
         try (Terminal opened = terminal.get()) {
             CommandLine tree = FtqRoot.tree(environment);
-            new TerminalShell(opened, environment, tree, new CommandGrammar(), shell::cluster, Prompt.look(shell))
+            new TerminalShell(
+                            opened,
+                            environment,
+                            tree,
+                            new CommandGrammar(),
+                            shell::cluster,
+                            Prompt.look(shell),
+                            shell.state().programs()::names)
                     .run(lines, words -> ReadingCommand.isIn(tree, words));
         }
     }

@@ -17,6 +17,8 @@ import org.ftqueue.internal.text.Durations;
 import org.ftqueue.internal.text.Numbers;
 import org.ftqueue.shell.command.access.AccessCommands;
 import org.ftqueue.shell.command.access.InviteCommand;
+import org.ftqueue.shell.command.app.AppCommands;
+import org.ftqueue.shell.command.app.RunCommand;
 import org.ftqueue.shell.command.backup.BackupCommands;
 import org.ftqueue.shell.command.backup.RecoverCommand;
 import org.ftqueue.shell.command.batch.BatchCommands;
@@ -121,6 +123,8 @@ final class CommandTree {
             new TopLevel("source", SourceCommand.class),
             new TopLevel("test", TestCommand.class),
             new TopLevel("expect", ExpectCommand.class),
+            new TopLevel("app", AppCommands.class),
+            new TopLevel("run", RunCommand.class),
             new TopLevel("load", LoadCommands.class),
             new TopLevel("sleep", SleepCommand.class),
             new TopLevel("echo", EchoCommand.class),

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.ftqueue.internal.text.Durations;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.internal.tls.Secrets;
+import org.ftqueue.shell.command.test.Bounds;
 import org.ftqueue.shell.command.test.CapturedOutput;
 import org.ftqueue.shell.command.test.Expectation;
 import org.ftqueue.shell.environment.ExitCode;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Parameters;
             "  expect \"a\\nb\" -- queue pop jobs --count 2",
             "  expect --code 4,6 -- queue push jobs x --only last",
             "  expect 0 --field leased -- queue show jobs",
+            "  expect --at-least 1 --field failed -- queue show jobs",
             "  expect --within 30s --match '^healthy' -- cluster health"
         })
 final class ExpectCommand extends NestingCommand implements Trait.RunsCommand {
@@ -61,6 +63,12 @@ final class ExpectCommand extends NestingCommand implements Trait.RunsCommand {
             paramLabel = "REGEX",
             description = "The output must contain a match (RE2 syntax); ^ and $ match at each line.")
     private @Nullable String match;
+
+    @Option(names = "--at-least", paramLabel = "N", description = "The output must be one number, N or more.")
+    private @Nullable String least;
+
+    @Option(names = "--at-most", paramLabel = "N", description = "The output must be one number, N or less.")
+    private @Nullable String most;
 
     @Option(
             names = "--field",
@@ -82,7 +90,7 @@ final class ExpectCommand extends NestingCommand implements Trait.RunsCommand {
             paramLabel = "DURATION",
             converter = GlobalOptions.Positive.class,
             description = "Repeat the command until the result is as expected, for at most this long. Only for"
-                    + " commands that change nothing.")
+                    + " commands that change nothing, and for 'run'.")
     private @Nullable Duration within;
 
     @Override
@@ -105,6 +113,7 @@ final class ExpectCommand extends NestingCommand implements Trait.RunsCommand {
                 err.text().lines().forEach(new ErrorLines(shell.environment().err())::remark);
                 return code;
             }
+            shell.state().programs().requireNoFailure();
             if (out.isCut() && expectation.comparesOutput()) {
                 throw Failure.usage("expect compares at most 8 MiB of output; let the command print less");
             }
@@ -144,7 +153,8 @@ final class ExpectCommand extends NestingCommand implements Trait.RunsCommand {
                         : codes.stream().map(ExpectCommand::expected).toList(),
                 Optional.ofNullable(field),
                 texts.stream().findFirst(),
-                Optional.ofNullable(match).map(ExpectCommand::compile));
+                Optional.ofNullable(match).map(ExpectCommand::compile),
+                Bounds.of(Optional.ofNullable(least), Optional.ofNullable(most)));
     }
 
     private static ExitCode expected(int code) {

@@ -19,6 +19,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.environment.StandardOutput;
+import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.ChaosSeeds;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.DashAsFile;
@@ -130,6 +131,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     private boolean readsOnly;
     private boolean jsonErrors;
     private int nesting;
+    private String thrownLast = "";
     private ScriptContext context = ScriptContext.NONE;
     private Map<String, String> variablesOfLine = Map.of();
 
@@ -288,7 +290,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         tree.growFor(arguments);
         boolean timed = timing;
         long startNanos = System.nanoTime();
-        int code = parseAndRun(arguments, report);
+        thrownLast = "";
+        int code = withFailedPrograms(parseAndRun(arguments, report), report);
         if (CONNECTION_FAILURES.contains(code)) {
             clients.clusters().forget();
         } else if (code != ExitCode.INTERRUPTED.code()) {
@@ -300,6 +303,19 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             environment.err().flush();
         }
         return code;
+    }
+
+    /** Reports the programs that have failed during a line of a script or prompt. In a script, that fails the line. */
+    private int withFailedPrograms(int code, FailureReport report) {
+        if (nesting > 0 || outer.isEmpty()) {
+            return code;
+        }
+        List<String> failures = state.programs().takeFailures();
+        String remedy = inputUse.isScript() ? "" : "; 'app logs NAME' shows its output";
+        failures.stream()
+                .filter(failure -> !failure.equals(thrownLast))
+                .forEach(failure -> report.tell(ExitCode.REJECTED, failure + remedy, List.of()));
+        return code == 0 && !failures.isEmpty() && inputUse.isScript() ? ExitCode.REJECTED.code() : code;
     }
 
     private int parseAndRun(List<String> arguments, FailureReport report) {
@@ -329,6 +345,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         Object command = last.commandSpec().userObject();
         if (readsOnly
                 && command instanceof ShellCommand
+                && !(command instanceof Trait.Repeatable)
                 && !(command instanceof ReadingCommand reading && reading.onlyReads())) {
             return failed(
                     Failure.usage("--within repeats only commands that change nothing, and this '"
@@ -370,6 +387,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     }
 
     private int failed(Exception thrown, FailureReport report) {
+        thrownLast = String.valueOf(thrown.getMessage());
         boolean askAgain =
                 thrown instanceof Failure failure && failure.request().isPresent();
         return report.ofExecution(thrown, askAgain ? options.anywhere(environment) : options);
@@ -398,6 +416,11 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         outer.ifPresent(options::inherit);
         Environment world = variablesOfLine.isEmpty() ? environment : environment.withVariables(variablesOfLine);
         return new Invocation(world, clients, state, options, outer, inputUse, current);
+    }
+
+    @Override
+    public Optional<Path> script() {
+        return context.files().stream().reduce((outerFile, inner) -> inner);
     }
 
     @Override

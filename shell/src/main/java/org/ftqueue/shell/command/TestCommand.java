@@ -39,7 +39,8 @@ import picocli.CommandLine.Parameters;
             "Run scripts as tests, and report which have passed.",
             "Each script is checked for mistakes, and then runs in a fresh shell. It passes if all its commands",
             "succeed; 'expect' and 'load check' make its assertions. A failure shows the script's last lines.",
-            "Begin a script with 'local start --temporary', or its commands go to your current cluster.",
+            "A script has a cluster only if it starts one ('local start --temporary'), or if this command",
+            "line names one with --context, --dir or --connect.",
             "Exits with code 1 if a script has failed, or none was found."
         },
         footer = {

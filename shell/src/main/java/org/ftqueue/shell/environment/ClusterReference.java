@@ -43,9 +43,11 @@ public record ClusterReference(Source source, String text) {
 
     /** As {@link #find}, and throws a {@link Failure} if there is none. */
     static ClusterReference of(ClusterOptions options, Environment environment) {
-        return find(options, environment)
-                .orElseThrow(() -> Failure.configuration("no cluster is chosen: start one with 'ftq local start', or"
-                        + " name one with --context NAME|FILE or --connect HOST:PORT"));
+        return find(options, environment).orElseThrow(() -> {
+            environment.state().requireNoTest();
+            return Failure.configuration("no cluster is chosen: start one with 'ftq local start', or"
+                    + " name one with --context NAME|FILE or --connect HOST:PORT");
+        });
     }
 
     private static Optional<ClusterReference> named(Source source, String text) {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.text.TextLines;
@@ -115,9 +116,13 @@ public record Environment(
                 in, lines, newOut, newErr, Terminal.NONE, variables, home, questions, Screen.NONE, state);
     }
 
-    /** Returns the world of a new process without a terminal, which prints everything to this stream. */
+    /** Returns the world of a test: a new process without a terminal and without a cluster, which prints everything to this stream. */
     public Environment ofNewShell(PrintStream both) {
-        return new Environment(in, lines, both, both, Terminal.NONE, variables, home);
+        Map<String, String> others = new HashMap<>(variables);
+        others.keySet().removeAll(List.of(ClusterChoice.VARIABLE, ClusterChoice.CONTEXT_VARIABLE));
+        Environment world = new Environment(in, lines, both, both, Terminal.NONE, others, home);
+        world.state().beginTest();
+        return world;
     }
 
     private static PrintStream stream(FileDescriptor descriptor, boolean flushLines) {

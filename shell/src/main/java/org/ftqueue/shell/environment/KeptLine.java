@@ -13,6 +13,7 @@ import org.ftqueue.text.TextReader;
 final class KeptLine {
     private final Path file;
     private Optional<String> kept = Optional.empty();
+    private boolean ignoresFile;
 
     KeptLine(Path file) {
         this.file = file;
@@ -24,10 +25,16 @@ final class KeptLine {
 
     /** The line of this process. While there is none, the first one that anybody writes becomes it. */
     synchronized Optional<String> get() {
-        if (kept.isEmpty()) {
+        if (kept.isEmpty() && !ignoresFile) {
             kept = stored();
         }
         return kept;
+    }
+
+    /** From now on, the line of this process is only what it sets itself. */
+    synchronized void ignoreFile() {
+        ignoresFile = true;
+        kept = Optional.empty();
     }
 
     /** What a process that begins now would read. */
@@ -60,7 +67,7 @@ final class KeptLine {
         if (stored().equals(Optional.of(before))) {
             after.ifPresentOrElse(this::write, this::delete);
         }
-        if (kept.equals(Optional.of(before))) {
+        if (kept.equals(Optional.of(before)) && !ignoresFile) {
             kept = after;
         }
     }

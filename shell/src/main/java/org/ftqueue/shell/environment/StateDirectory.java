@@ -17,6 +17,7 @@ public final class StateDirectory {
     private final KeptLine currentRun;
     private final KnownContexts contexts;
     private volatile boolean chosenHere;
+    private volatile boolean ofTest;
 
     /** The last cluster of this machine that was current in this shell before it chose a context without a directory. */
     private volatile Optional<Path> lastDirectory = Optional.empty();
@@ -44,6 +45,28 @@ public final class StateDirectory {
 
     public Path path() {
         return path;
+    }
+
+    /** Hides the user's current cluster and run, so that a test has only what it starts or names. */
+    void beginTest() {
+        ofTest = true;
+        current.ignoreFile();
+        currentRun.ignoreFile();
+    }
+
+    /** Throws a {@link Failure} in a test. Call it when nothing names a cluster, before a default directory is used. */
+    public void requireNoTest() {
+        if (ofTest) {
+            throw Failure.usage(
+                    "a test does not use your current cluster or FTQ_CONNECT; begin the script with 'local start"
+                            + " --temporary', or give 'ftq test' a cluster with --context, --dir or --connect");
+        }
+    }
+
+    /** Returns this default directory for a command that does not start it. Throws as {@link #requireNoTest}. */
+    public Path unlessTest(Path usual) {
+        requireNoTest();
+        return usual;
     }
 
     /** Where {@code ftq local start} puts a cluster if nothing else is said. */
@@ -97,6 +120,7 @@ public final class StateDirectory {
                 .flatMap(place -> place.directory()
                         .or(() -> lastDirectory)
                         .or(() -> contexts.before(place).stream()
+                                .filter(any -> !ofTest)
                                 .flatMap(known -> known.place().directory().stream())
                                 .findFirst()));
     }

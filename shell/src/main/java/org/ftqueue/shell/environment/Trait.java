@@ -16,6 +16,12 @@ public final class Trait {
     /** Runs the program that follows {@code --}. */
     public interface RunsProgram {}
 
+    /** Takes the name that {@code app start} gave a program. */
+    public interface TakesProgramName {}
+
+    /** May be repeated by {@code expect --within}, although it can change something. */
+    public interface Repeatable {}
+
     /** Runs the script that its word names. */
     public interface RunsScript {}
 

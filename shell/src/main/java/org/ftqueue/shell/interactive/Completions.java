@@ -23,8 +23,15 @@ final class Completions {
     private final CommandSpec root;
     private final LiveWords live;
     private final ItemLookup items;
+    private final Supplier<List<String>> programs;
 
     Completions(CommandLine tree, Supplier<ClusterSnapshot> glance, ItemLookup items) {
+        this(tree, glance, items, List::of);
+    }
+
+    /** Also completes the names of the shell's programs. */
+    Completions(CommandLine tree, Supplier<ClusterSnapshot> glance, ItemLookup items, Supplier<List<String>> programs) {
+        this.programs = programs;
         this.items = items;
         this.root = tree.getCommandSpec();
         this.live = new LiveWords(glance);
@@ -67,6 +74,9 @@ final class Completions {
         }
         if (place.onlyPositionals() && command.userObject() instanceof Trait.RunsProgram) {
             return PathWords.of(word, PathWords.Wanted.FILES);
+        }
+        if (command.userObject() instanceof Trait.TakesProgramName) {
+            return place.positionals().isEmpty() ? programs.get().stream().map(Suggestion::of) : Stream.empty();
         }
         if (command.userObject() instanceof Trait.TakesCommandName) {
             return subcommands(Place.after(root, place.positionals()).command());

@@ -49,6 +49,7 @@ public final class TerminalShell {
      * @param tree    to complete from; no commands of it are run
      * @param cluster the one that a command would go to now; may throw as for a command
      * @param first   what is known of it already
+     * @param programs returns the names that {@code app start} has given
      */
     public TerminalShell(
             Terminal terminal,
@@ -56,13 +57,14 @@ public final class TerminalShell {
             CommandLine tree,
             Grammar grammar,
             Supplier<ClusterChoice> cluster,
-            ClusterSnapshot first) {
+            ClusterSnapshot first,
+            Supplier<List<String>> programs) {
         this.terminal = terminal;
         this.environment = environment;
         this.grammar = grammar;
         this.colour = Terminals.colour(environment);
         this.live = new LiveGlance(cluster, first, this::redraw);
-        this.completions = new Completions(tree, live::latest, ItemLookup.in(cluster));
+        this.completions = new Completions(tree, live::latest, ItemLookup.in(cluster), programs);
         this.reader = reader();
     }
 

@@ -157,7 +157,8 @@ public record Invocation(
     public LocalCluster localCluster() throws IOException {
         Path path = namedDirectory()
                 .or(() -> environment.state().currentDirectory())
-                .orElseGet(() -> environment.state().defaultCluster());
+                .orElseGet(
+                        () -> environment.state().unlessTest(environment.state().defaultCluster()));
         return LocalCluster.open(LocalDirectory.at(path));
     }
 

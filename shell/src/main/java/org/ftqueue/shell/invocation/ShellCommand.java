@@ -1,5 +1,6 @@
 package org.ftqueue.shell.invocation;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -15,6 +16,9 @@ public abstract class ShellCommand implements Callable<Integer> {
     /** The root of the tree of commands, which knows the line that is being run. */
     public interface Root {
         Invocation invocation();
+
+        /** Returns the absolute path of the file that the line stands in; empty for any other line. */
+        Optional<Path> script();
     }
 
     /** Adds the options that no field declares. Called once, before parsing. */
@@ -33,6 +37,11 @@ public abstract class ShellCommand implements Callable<Integer> {
     /** Returns the declaration of this command, with its place in the tree. */
     protected final CommandSpec spec() {
         return spec;
+    }
+
+    /** Returns the absolute path of the file that this command stands in; empty if it stands in none. */
+    protected final Optional<Path> script() {
+        return ((Root) spec.root().userObject()).script();
     }
 
     /** Returns what the process tells its caller. */

@@ -22,8 +22,8 @@ import org.ftqueue.shell.render.ErrorLines;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands of one script or prompt share, and what ends with it, also at a signal: the temporary cluster, the load, and the
- * node of the last fault. A script that {@code source} includes is part of the shell. Thread-safe.
+ * What the commands of one script or prompt share, and what ends with it, also at a signal: the temporary cluster, the load, the
+ * programs, and the node of the last fault. A script that {@code source} includes is part of the shell. Thread-safe.
  */
 public final class ShellState {
     /** How long a signal lets the interrupted command report, before the cluster is removed under it. */
@@ -34,7 +34,7 @@ public final class ShellState {
     private final Thread owner = Thread.currentThread();
     private final Thread hook = new Thread(this::onSignal, "end-of-shell");
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final Programs programs;
+    private final ShellPrograms programs;
     private volatile boolean signalled;
     private boolean hooked;
     private @Nullable TemporaryDirectory temporary;
@@ -59,7 +59,7 @@ public final class ShellState {
     public ShellState(Environment environment, ChaosSeeds seeds) {
         this.environment = environment;
         this.seeds = seeds;
-        this.programs = new Programs(environment, new ProgramFaults(this));
+        this.programs = new ShellPrograms(this, environment);
     }
 
     /** Returns the seeds of this shell's {@code chaos} commands. */
@@ -69,11 +69,23 @@ public final class ShellState {
 
     /** Returns the programs that {@code app start} has started. */
     public Programs programs() {
-        return programs;
+        return programs.programs();
     }
 
     /**
-     * Creates the directory of a temporary cluster, to which all later commands go. An earlier temporary cluster is removed.
+     * Returns the working directory of this shell's programs. Call it before each start: from then on, they end with the shell.
+     *
+     * @param parent where temporary files belong
+     * @param atPrompt whether a person starts the program, whose failure then does not change the shell's exit code
+     */
+    public synchronized Path programDirectory(Path parent, boolean atPrompt) throws IOException, InterruptedException {
+        endAtSignal();
+        return programs.directory(parent, atPrompt);
+    }
+
+    /**
+     * Creates the directory of a temporary cluster, to which all later commands go. An earlier temporary cluster is removed, with
+     * the programs and their files.
      *
      * @param parent where temporary files belong
      */
@@ -84,6 +96,7 @@ public final class ShellState {
         temporary = TemporaryDirectory.create(parent, "temporary");
         environment.state().useTemporary(temporary.root());
         if (earlier != null) {
+            programs.reset();
             earlier.remove(false);
         }
         return temporary.root();
@@ -195,7 +208,7 @@ public final class ShellState {
     }
 
     /**
-     * Stops the load and removes the temporary cluster. Blocks, and ignores interrupts.
+     * Stops the load and the programs, and removes the temporary cluster. Blocks, and ignores interrupts.
      *
      * @param code with which the commands have ended
      * @return the exit code of the shell
@@ -205,7 +218,7 @@ public final class ShellState {
             return code;
         }
         try {
-            return removeTemporary(stopLoad(signalled ? ExitCode.INTERRUPTED.code() : code));
+            return removeTemporary(programs.end(stopLoad(signalled ? ExitCode.INTERRUPTED.code() : code)));
         } finally {
             ended.countDown();
             ShutdownHook.remove(hook);

@@ -20,7 +20,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.TargetKind;
 
 /**
- * The directory of a cluster, group or run that must not outlive this process. Thread-safe.
+ * The directory of a cluster, group or run, or of programs, that must not outlive this process. Thread-safe.
  *
  * <p>The process holds a lock in it. If the process is killed, a {@link Lifeline} ends the nodes that run, and the next temporary
  * directory finds the free lock and removes the rest: the files, and the nodes that were paused.
@@ -28,6 +28,7 @@ import org.ftqueue.shell.environment.TargetKind;
 public final class TemporaryDirectory {
     private static final String PREFIX = "ftqueue-";
     private static final String LOCK = "temporary.lock";
+    private static final String FILES = "files";
 
     /** Those of this process. Closing any descriptor of a file drops the process's lock on it, so these are never opened again. */
     private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
@@ -66,6 +67,22 @@ public final class TemporaryDirectory {
     /** Returns the path, without symbolic links. */
     public Path root() {
         return root;
+    }
+
+    /** Returns a directory in it for files of any name, and creates it if needed. */
+    public Path files() throws IOException {
+        return Files.createDirectories(root.resolve(FILES));
+    }
+
+    /** If there are any {@link #files}, leaves them to the user, so that no later start deletes them. Returns whether it did. */
+    public synchronized boolean keepFiles() throws IOException {
+        if (entries(files()).isEmpty()) {
+            return false;
+        }
+        Files.delete(root.resolve(LOCK));
+        lock.close();
+        OWN.remove(root);
+        return true;
     }
 
     /**

@@ -62,7 +62,8 @@ class TerminalShellTest {
                 () -> {
                     throw Failure.configuration("no cluster");
                 },
-                GLANCE);
+                GLANCE,
+                List::of);
         shell = new Thread(() -> {
             try {
                 tested.run(inside -> words -> run(inside, words), words -> false);

@@ -21,6 +21,7 @@ import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.NodeRoles;
 import org.ftqueue.shell.invocation.ShellState;
+import org.ftqueue.shell.local.IsolatedPrograms;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalLinks.Link;
@@ -95,7 +96,14 @@ public record ClusterTarget(LocalCluster cluster) implements Target<NodeId> {
     public List<NodeId> stop(ShellState state) throws IOException, InterruptedException {
         List<NodeId> stopped = Target.super.stop(state);
         heal(link -> true, state);
+        healPrograms(state);
         return stopped;
+    }
+
+    /** Ends the isolation of all programs, also of those of other shells. */
+    public void healPrograms(ShellState state) throws IOException, InterruptedException {
+        new IsolatedPrograms(cluster.directory()).remove(mark -> true);
+        state.repaired(Fault.Kind.NETWORK, state.programs().names());
     }
 
     /** Cuts or slows one link. */

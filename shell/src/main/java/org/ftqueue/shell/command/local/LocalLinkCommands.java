@@ -196,6 +196,7 @@ final class LocalLinkCommands {
             name = "heal",
             description = {
                 "Restore all links between nodes, or all links of one node.",
+                "Without a node, it also reconnects the programs of 'app isolate'.",
                 "Plain output has four columns, separated by tabs: from, to, state, delay."
             },
             footer = {"", "Examples:", "  ftq local heal", "  ftq local heal n1"})
@@ -213,6 +214,9 @@ final class LocalLinkCommands {
             Collection<NodeId> named = cluster.members(nodes, shell);
             Predicate<Link> meant = link -> named.isEmpty() || named.stream().anyMatch(link::joins);
             cluster.heal(meant, shell.state());
+            if (named.isEmpty()) {
+                cluster.healPrograms(shell.state());
+            }
             return show(cluster.links(), meant, shell);
         }
     }

@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
     QueueItems.class,
     QueueFailures.class,
     QueueStatus.class,
+    QueueWait.class,
     QueuePush.class,
     QueuePop.class,
     QueueTake.class,

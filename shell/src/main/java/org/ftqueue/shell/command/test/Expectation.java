@@ -16,9 +16,10 @@ import org.ftqueue.shell.render.Fitting;
  * @param field   of its JSON, which is compared in place of its output
  * @param text    that its output must equal, without the last line end
  * @param pattern that must be found in its output
+ * @param bounds  of the number that is its output
  */
 public record Expectation(
-        List<ExitCode> codes, Optional<String> field, Optional<String> text, Optional<Pattern> pattern) {
+        List<ExitCode> codes, Optional<String> field, Optional<String> text, Optional<Pattern> pattern, Bounds bounds) {
     private static final int SHOWN_CHARACTERS = 1_000;
 
     /**
@@ -32,8 +33,9 @@ public record Expectation(
     /** Throws a {@link Failure} for a field that nothing is compared with. */
     public Expectation {
         codes = List.copyOf(codes);
-        if (field.isPresent() && text.isEmpty() && pattern.isEmpty()) {
-            throw Failure.usage("--field " + field.get() + " needs a TEXT or --match to compare the value with");
+        if (field.isPresent() && text.isEmpty() && pattern.isEmpty() && !bounds.isPresent()) {
+            throw Failure.usage("--field " + field.get()
+                    + " needs a TEXT, --match, --at-least or --at-most to compare the value with");
         }
     }
 
@@ -44,7 +46,7 @@ public record Expectation(
 
     /** Returns whether the output matters. */
     public boolean comparesOutput() {
-        return text.isPresent() || pattern.isPresent();
+        return text.isPresent() || pattern.isPresent() || bounds.isPresent();
     }
 
     /**
@@ -78,7 +80,9 @@ public record Expectation(
 
     private Optional<Difference> compare(String what, String actual) {
         boolean equal = text.map(actual::equals).orElse(true);
-        if (equal && pattern.map(regex -> regex.matcher(actual).find()).orElse(true)) {
+        if (equal
+                && bounds.contains(actual)
+                && pattern.map(regex -> regex.matcher(actual).find()).orElse(true)) {
             return Optional.empty();
         }
         List<String> details = new ArrayList<>(pair(wanted(), quoted(actual)));
@@ -92,6 +96,9 @@ public record Expectation(
         List<String> parts = new ArrayList<>();
         text.map(Expectation::quoted).ifPresent(parts::add);
         pattern.map(regex -> "a match of '" + regex.pattern() + "'").ifPresent(parts::add);
+        if (bounds.isPresent()) {
+            parts.add("a number that is " + bounds);
+        }
         return String.join(" and ", parts);
     }
 

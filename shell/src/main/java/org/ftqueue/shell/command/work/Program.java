@@ -12,6 +12,7 @@ import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunSocket;
+import org.ftqueue.shell.invocation.ProgramCluster;
 import org.ftqueue.shell.local.Launcher;
 import org.ftqueue.shell.local.ProcessTree;
 import org.ftqueue.shell.local.Watchdog;

@@ -31,6 +31,7 @@ import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ProgramCluster;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.tls.Tls;
 import picocli.CommandLine.Command;

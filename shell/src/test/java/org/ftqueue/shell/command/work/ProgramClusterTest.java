@@ -17,6 +17,7 @@ import org.ftqueue.shell.environment.TestEnvironment;
 import org.ftqueue.shell.invocation.FailureReport;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ProgramCluster;
 import org.ftqueue.shell.invocation.ShellState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

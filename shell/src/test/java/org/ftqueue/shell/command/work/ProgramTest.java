@@ -17,6 +17,7 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.shell.environment.TestEnvironment;
+import org.ftqueue.shell.invocation.ProgramCluster;
 import org.ftqueue.shell.local.ProcessTree;
 import org.ftqueue.shell.local.Watchdog;
 import org.junit.jupiter.api.AfterEach;

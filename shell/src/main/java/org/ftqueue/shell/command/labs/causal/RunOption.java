@@ -42,7 +42,9 @@ final class RunOption {
         Path path = shell.options()
                 .directory()
                 .or(() -> shell.environment().state().currentRun())
-                .orElseGet(() -> shell.environment().state().defaultRun());
+                .orElseGet(() -> shell.environment()
+                        .state()
+                        .unlessTest(shell.environment().state().defaultRun()));
         return LocalRun.open(LocalRun.resolved(path));
     }
 

@@ -47,12 +47,13 @@ final class LocalGroupCommands extends LocalTree {
         Path usual = shell.environment().state().defaultGroup();
         Path path = shell.namedDirectory()
                 .or(() -> shell.environment().state().currentDirectory())
-                .orElse(usual);
+                .orElseGet(() -> shell.environment().state().unlessTest(usual));
         Path root = LocalGroup.resolved(path);
         boolean chosen = shell.namedDirectory().isPresent()
                 || shell.environment().state().temporary().isPresent()
                 || TargetKind.GROUP.isIn(root);
-        return LocalGroup.open(chosen ? root : LocalGroup.resolved(usual));
+        return LocalGroup.open(
+                chosen ? root : LocalGroup.resolved(shell.environment().state().unlessTest(usual)));
     }
 
     @Override

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.work;
+package org.ftqueue.shell.invocation;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -10,19 +10,18 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterChoice.Source;
 import org.ftqueue.shell.environment.Context;
 import org.ftqueue.shell.environment.StateDirectory;
-import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Tls;
 
 /**
- * Names the worker's cluster to its programs. Otherwise an {@code ftq} or a client library in them would find the current context, which
- * may be another cluster, and may change while the worker runs.
+ * Names a command's cluster to its programs. Otherwise an {@code ftq} or a client library in them would find the current context, which
+ * may be another cluster, and may change while the command runs.
  *
  * @param removed variables that are about another cluster
  */
-record ProgramCluster(List<String> removed, Map<String, String> added) {
+public record ProgramCluster(List<String> removed, Map<String, String> added) {
     /** Leaves the variables as they are. */
-    static final ProgramCluster INHERITED = new ProgramCluster(List.of(), Map.of());
+    public static final ProgramCluster INHERITED = new ProgramCluster(List.of(), Map.of());
 
     private static final List<String> CLUSTER = List.of(ClusterChoice.VARIABLE, ClusterChoice.CONTEXT_VARIABLE);
     private static final List<String> CLUSTER_AND_IDENTITY = List.of(
@@ -35,7 +34,7 @@ record ProgramCluster(List<String> removed, Map<String, String> added) {
             ClusterChoice.KEY_VARIABLE);
 
     /** Returns the variables for the cluster of this command. They hold a secret only if that is allowed. Reads files. */
-    static ProgramCluster of(Invocation shell, boolean passSecrets) {
+    public static ProgramCluster of(Invocation shell, boolean passSecrets) {
         ClusterChoice cluster = shell.cluster();
         if (cluster.source() == Source.CONNECT_VARIABLE) {
             return INHERITED;
@@ -67,6 +66,11 @@ record ProgramCluster(List<String> removed, Map<String, String> added) {
         return new ProgramCluster(cluster.source() == Source.CONNECT_OPTION ? CLUSTER : CLUSTER_AND_IDENTITY, added);
     }
 
+    /** Returns whether clients read this variable to choose their cluster or identity. */
+    public static boolean namesClusterOrIdentity(String variable) {
+        return CLUSTER_AND_IDENTITY.contains(variable);
+    }
+
     private static Optional<String> valueOf(Context context, boolean passSecrets) {
         return context.name()
                 .or(() -> context.file().map(Path::toString))
@@ -91,7 +95,7 @@ record ProgramCluster(List<String> removed, Map<String, String> added) {
     }
 
     /** Changes the variables of a program that is about to start. */
-    void nameIn(Map<String, String> variables) {
+    public void nameIn(Map<String, String> variables) {
         variables.keySet().removeAll(removed);
         variables.putAll(added);
     }
