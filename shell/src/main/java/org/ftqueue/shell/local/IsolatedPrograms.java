@@ -38,6 +38,11 @@ public record IsolatedPrograms(LocalDirectory directory) {
         return line.substring(0, line.indexOf(' '));
     }
 
+    /** Returns whether {@link #add} works for this cluster, on this system. */
+    public boolean isPossible() {
+        return LocalCluster.existsIn(directory) && ProcessTree.seesSockets();
+    }
+
     /** Returns whether the program with this mark is isolated. */
     public boolean has(String mark) throws IOException {
         return lines().stream().map(IsolatedPrograms::mark).anyMatch(mark::equals);
@@ -90,7 +95,7 @@ public record IsolatedPrograms(LocalDirectory directory) {
 
     private void change(UnaryOperator<List<String>> change) throws IOException, InterruptedException {
         List<NodeId> nodes = LocalCluster.open(directory).ids();
-        NodeFiles.change(directory, nodes, node -> file(node).isPending(), () -> {
+        FaultFiles.change(directory, node -> file(node).isPending(), () -> {
             List<String> lines = change.apply(lines());
             for (NodeId node : nodes) {
                 Files.createDirectories(directory.pid(node).getParent());

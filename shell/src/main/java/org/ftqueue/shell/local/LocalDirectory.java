@@ -60,10 +60,6 @@ public record LocalDirectory(Path root) {
         return root.resolve(id.value()).resolve("pid");
     }
 
-    Path lock() {
-        return root.resolve("lock");
-    }
-
     /** Whether the node has no state yet; one that waited for the others in vain has left a lock file. */
     boolean isNew(NodeId id) {
         return !Files.exists(root.resolve(DATA).resolve(id.value()).resolve("node.json"));

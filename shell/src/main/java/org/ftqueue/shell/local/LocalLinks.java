@@ -96,6 +96,11 @@ public final class LocalLinks {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns false if the nodes talk through gRPC, whose links cannot be cut or slowed. */
+    public boolean canBeDisturbed() {
+        return !config.raft().throughGrpc();
+    }
+
     /** Where other nodes connect to. */
     private static List<HostAndPort> addresses(NodeConfig node) {
         return List.of(new HostAndPort(node.host(), node.raftPort()), new HostAndPort(node.host(), node.binaryPort()));
@@ -112,13 +117,13 @@ public final class LocalLinks {
      * @throws Failure if these nodes cannot do that
      */
     public void set(Collection<Link> links, LinkFault fault) throws IOException, InterruptedException {
-        if (config.raft().throughGrpc() && !fault.isNone()) {
+        if (!canBeDisturbed() && !fault.isNone()) {
             throw Failure.configuration(
                     "the nodes of this cluster talk through gRPC, whose links cannot be cut or slowed"
                             + " down; that works without raft.throughGrpc in " + directory.clusterFile());
         }
         List<NodeId> nodes = config.nodes().stream().map(NodeConfig::id).toList();
-        NodeFiles.change(directory, nodes, node -> directory.links(node).isPending(), () -> {
+        FaultFiles.change(directory, node -> directory.links(node).isPending(), () -> {
             for (NodeId node : nodes) {
                 write(node, links, fault);
             }

@@ -108,8 +108,7 @@ public abstract class LocalProcesses<I> {
     /** Does the same, with more arguments for each. */
     protected final Map<I, Process> startDead(List<I> ids, List<String> more, Environment environment)
             throws IOException {
-        try (FileChannel channel =
-                        FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try (FileChannel channel = FileChannel.open(lockFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock()) {
             if (lock == null) {
                 throw busy();
@@ -124,6 +123,11 @@ public abstract class LocalProcesses<I> {
             }
             return started;
         }
+    }
+
+    /** Returns the file that a command locks while it starts them, or changes their faults. */
+    final Path lockFile() {
+        return root.resolve("lock");
     }
 
     /** Returns the error for a start while another command starts some of them. */

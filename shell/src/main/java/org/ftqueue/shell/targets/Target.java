@@ -80,7 +80,8 @@ public interface Target<I> {
         return pid;
     }
 
-    private long pid(I id) {
+    /** Returns the pid of a member. Throws a {@link Failure} if the member is dead. */
+    default long pid(I id) {
         return processes()
                 .process(id)
                 .pid()

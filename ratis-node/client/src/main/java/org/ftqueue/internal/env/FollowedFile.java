@@ -6,12 +6,21 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A file of lines that tells one process what to do. A change stands beside the file until the process has taken it over, so that the
  * writer can tell when it is in force.
  */
 public record FollowedFile(Path path) {
+    private static final long POLL_MILLIS = 50;
+
+    /** Applies the lines of the file. */
+    public interface Follower {
+        /** Returns when the lines are in force. An exception leaves the change pending. */
+        void apply(List<String> lines) throws IOException;
+    }
 
     /** Returns what holds, or will hold once a pending change is taken over; nothing if there is no file. */
     public List<String> read() throws IOException {
@@ -40,6 +49,30 @@ public record FollowedFile(Path path) {
     /** Returns whether a change was not taken over yet. */
     public boolean isPending() {
         return Files.exists(change()) || Files.exists(begun());
+    }
+
+    /** Deletes the file and any pending change. No process may follow it at that time. */
+    public void delete() throws IOException {
+        for (Path file : List.of(change(), begun(), path)) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    /** Passes each change to the follower, on a new daemon thread with this name, until the process ends. */
+    public void follow(String threadName, Follower follower) {
+        DaemonThreads.start(threadName, () -> {
+            while (true) {
+                try {
+                    if (isPending()) {
+                        follower.apply(begin());
+                        takeOver();
+                    }
+                } catch (IOException later) {
+                    // It stays pending, which the writer sees.
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+            }
+        });
     }
 
     /** Returns to the process that the file is for what it is to do from now on. Changes made meanwhile stay pending. */

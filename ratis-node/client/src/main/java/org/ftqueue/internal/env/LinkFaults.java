@@ -22,8 +22,6 @@ public final class LinkFaults {
     /** How often what is held back looks whether it may go on. */
     static final long LOOK_MILLIS = 20;
 
-    private static final long FILE_LOOK_MILLIS = 50;
-
     private static final LinkFaults PROCESS = new LinkFaults(Clock.system());
 
     private final Clock clock;
@@ -48,21 +46,7 @@ public final class LinkFaults {
         LinkFaultsFile file = new LinkFaultsFile(path);
         faults = file.read();
         followed = true;
-        DaemonThreads.start("link-faults", () -> follow(file));
-    }
-
-    private void follow(LinkFaultsFile file) {
-        while (true) {
-            try {
-                if (file.isPending()) {
-                    faults = file.begin();
-                    file.takeOver();
-                }
-            } catch (IOException later) {
-                // It stays pending, which the one who wrote it sees.
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FILE_LOOK_MILLIS));
-        }
+        file.lines().follow("link-faults", lines -> faults = file.parse(lines));
     }
 
     /** Returns whether a link of this process can be cut or slow at all. */

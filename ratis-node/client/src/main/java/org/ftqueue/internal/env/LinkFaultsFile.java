@@ -18,7 +18,7 @@ public record LinkFaultsFile(Path path) {
         return parse(lines().read());
     }
 
-    private Map<HostAndPort, LinkFault> parse(List<String> lines) throws IOException {
+    Map<HostAndPort, LinkFault> parse(List<String> lines) throws IOException {
         Map<HostAndPort, LinkFault> faults = new LinkedHashMap<>();
         for (String line : lines) {
             int blank = line.indexOf(' ');
@@ -43,17 +43,7 @@ public record LinkFaultsFile(Path path) {
         return lines().isPending();
     }
 
-    /** For the process that the file is for: what it is to do from now on. Changes made meanwhile stay pending. */
-    Map<HostAndPort, LinkFault> begin() throws IOException {
-        return parse(lines().begin());
-    }
-
-    /** It does that now. */
-    void takeOver() throws IOException {
-        lines().takeOver();
-    }
-
-    private FollowedFile lines() {
+    FollowedFile lines() {
         return new FollowedFile(path);
     }
 }

@@ -65,15 +65,15 @@ class LinkFaultsTest {
     void aChangeThatComesWhileAnotherIsTakenOverStaysPending() throws IOException {
         LinkFaultsFile file = file();
         file.write(Map.of(N2, LinkFault.CUT));
-        assertThat(file.begin()).isEqualTo(Map.of(N2, LinkFault.CUT));
+        assertThat(file.parse(file.lines().begin())).isEqualTo(Map.of(N2, LinkFault.CUT));
 
         file.write(Map.of(N3, LinkFault.CUT));
-        file.takeOver();
+        file.lines().takeOver();
 
         assertThat(file.isPending()).isTrue();
         assertThat(file.read()).isEqualTo(Map.of(N3, LinkFault.CUT));
-        assertThat(file.begin()).isEqualTo(Map.of(N3, LinkFault.CUT));
-        file.takeOver();
+        assertThat(file.parse(file.lines().begin())).isEqualTo(Map.of(N3, LinkFault.CUT));
+        file.lines().takeOver();
         assertThat(file.isPending()).isFalse();
         assertThat(file.read()).isEqualTo(Map.of(N3, LinkFault.CUT));
     }

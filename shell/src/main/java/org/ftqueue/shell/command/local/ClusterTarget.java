@@ -27,10 +27,10 @@ import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalLinks.Link;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
-import org.ftqueue.shell.targets.Target;
+import org.ftqueue.shell.targets.NetworkTarget;
 
 /** A Raft cluster of this machine as a target. In addition to the faults of every target, its links can be cut and slowed. */
-public record ClusterTarget(LocalCluster cluster) implements Target<NodeId> {
+public record ClusterTarget(LocalCluster cluster) implements NetworkTarget<NodeId> {
     @Override
     public LocalCluster processes() {
         return cluster;
@@ -39,6 +39,16 @@ public record ClusterTarget(LocalCluster cluster) implements Target<NodeId> {
     /** Returns the links between the nodes. Reads the cluster's file. */
     public LocalLinks links() {
         return LocalLinks.in(cluster.directory());
+    }
+
+    @Override
+    public boolean allowsNetworkFaults() {
+        return links().canBeDisturbed();
+    }
+
+    @Override
+    public boolean hasNetworkFaults() throws IOException {
+        return !links().faults().isEmpty();
     }
 
     @Override
@@ -94,7 +104,7 @@ public record ClusterTarget(LocalCluster cluster) implements Target<NodeId> {
     /** Also heals all links. */
     @Override
     public List<NodeId> stop(ShellState state) throws IOException, InterruptedException {
-        List<NodeId> stopped = Target.super.stop(state);
+        List<NodeId> stopped = NetworkTarget.super.stop(state);
         heal(link -> true, state);
         healPrograms(state);
         return stopped;

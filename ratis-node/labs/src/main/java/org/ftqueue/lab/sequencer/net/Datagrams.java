@@ -16,6 +16,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
@@ -108,6 +109,16 @@ public final class Datagrams implements Executor, AutoCloseable {
             group.register(selector, SelectionKey.OP_READ);
         }
         this.thread = DaemonThreads.unstarted(name, this::run);
+    }
+
+    /** Replaces the faults. Any thread; the future completes when they are in force, and never after {@link #close}. */
+    public CompletableFuture<Void> change(DatagramFaults faults) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    incoming.change(faults);
+                    outgoing.change(faults);
+                },
+                this);
     }
 
     /** Returns how many datagrams the configured loss has discarded, in both directions. Only on the socket's thread. */

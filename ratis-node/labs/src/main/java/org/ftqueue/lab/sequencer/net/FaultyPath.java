@@ -14,11 +14,12 @@ final class FaultyPath {
     private static final int CHANCE_STEPS = 1 << 20;
     private static final int MAX_HELD = 1 << 16;
 
-    private final DatagramFaults faults;
-    private final boolean faulty;
-    private final Randomness chance;
+    private final DatagramFaults.Direction way;
     private final Sink sink;
     private final PriorityQueue<Held> held = new PriorityQueue<>();
+    private DatagramFaults faults;
+    private boolean faulty;
+    private Randomness chance;
     private long arrivals;
     private long lost;
 
@@ -37,11 +38,17 @@ final class FaultyPath {
     }
 
     FaultyPath(DatagramFaults faults, DatagramFaults.Direction way, Sink sink) {
+        this.way = way;
+        this.sink = sink;
+        change(faults);
+    }
+
+    /** Applies these faults to all later datagrams. Datagrams that are delayed already keep their time. */
+    void change(DatagramFaults faults) {
         this.faults = faults;
         this.faulty = faults.befall(way);
         // Two ways with one seed would share their luck.
         this.chance = Randomness.seeded(faults.seed() * 31 + way.ordinal());
-        this.sink = sink;
     }
 
     /** Lets a datagram through at once, later, twice or never. */

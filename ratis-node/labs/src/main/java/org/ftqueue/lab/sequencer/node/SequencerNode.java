@@ -53,6 +53,7 @@ public final class SequencerNode implements AutoCloseable {
     private final GroupLog log;
     private final CompletableFuture<Integer> stopped = new CompletableFuture<>();
     private final ExecutorService background = Executors.newSingleThreadExecutor(DaemonThreads.named("background"));
+    private final Datagrams socket;
     private final SequencerMember member;
     private final SequencerEngine engine;
 
@@ -133,6 +134,7 @@ public final class SequencerNode implements AutoCloseable {
 
     private SequencerNode(GroupSettings group, Datagrams socket, QueueLimits limits, Instruments instruments) {
         this.log = new GroupLog(group.self());
+        this.socket = socket;
         Replica replica = new Replica(background);
         replica.confineBugs(new BugGuard(new BugLog()::report));
         replica.omitDiagnoses();
@@ -232,6 +234,11 @@ public final class SequencerNode implements AutoCloseable {
     /** Orders requests of this process. */
     public OrderingEngine engine() {
         return engine;
+    }
+
+    /** Replaces the faults of its datagrams. Any thread; the future completes when they are in force. */
+    public CompletableFuture<Void> change(DatagramFaults faults) {
+        return socket.change(faults);
     }
 
     /** How this member stands. Any thread. */

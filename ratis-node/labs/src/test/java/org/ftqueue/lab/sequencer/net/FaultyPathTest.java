@@ -46,6 +46,18 @@ class FaultyPathTest {
     }
 
     @Test
+    void aChangeAppliesToLaterDatagramsAndKeepsTheDelayedOnes() {
+        FaultyPath path = path(faults(0, 0, 0, 5, 5));
+        path.pass(datagram(1), 1, somewhere, 0);
+        path.change(faults(1, 0, 0, 0, 0));
+        path.pass(datagram(2), 1, somewhere, 0);
+        path.change(DatagramFaults.NONE);
+        path.pass(datagram(3), 1, somewhere, 0);
+        path.release(5 * MILLI);
+        assertThat(out).containsExactly(3, 1);
+    }
+
+    @Test
     void losesAndDoublesItsShare() {
         assertThat(passMany(faults(0.3, 0, 0, 0, 0))).hasSizeBetween(6_700, 7_300);
         assertThat(passMany(faults(0, 0.2, 0, 0, 0))).hasSizeBetween(11_700, 12_300);

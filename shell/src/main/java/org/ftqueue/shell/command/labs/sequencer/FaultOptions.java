@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.lab.sequencer.net.DatagramFaults;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.text.Unit;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -146,6 +147,14 @@ public final class FaultOptions {
             seed = (long) RandomGenerator.getDefault().nextInt(Integer.MAX_VALUE);
         }
         return OptionalLong.of(seed);
+    }
+
+    /** Names the seed to a person, and in a test, whose output must have it after a failure. */
+    void remarkSeed(Invocation shell) {
+        if (shell.output().forPeople()
+                || shell.environment().state().temporary().isPresent()) {
+            seed().ifPresent(used -> shell.output().remark("the random faults use --seed " + used));
+        }
     }
 
     /** What befalls the datagrams of this member. */

@@ -6,23 +6,29 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.lab.sequencer.config.GroupConfig;
 import org.ftqueue.lab.sequencer.config.GroupConfigFile;
+import org.ftqueue.lab.sequencer.net.DatagramFaults;
+import org.ftqueue.lab.sequencer.net.DatagramFaultsFile;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.TargetKind;
+import org.ftqueue.shell.invocation.Fault;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ShellState;
+import org.ftqueue.shell.local.FaultFiles;
 import org.ftqueue.shell.local.LocalProcess;
 import org.ftqueue.shell.local.LocalProcesses;
-import org.ftqueue.shell.targets.Target;
+import org.ftqueue.shell.targets.NetworkTarget;
 
 /**
- * A sequencer group whose members are processes of this machine. Its directory has {@code group.yaml}, and {@code N/pid}
- * and {@code N/member.log} of each; the members themselves keep nothing on disk.
+ * A sequencer group whose members are processes of this machine. Its directory has {@code group.yaml}, and {@code N/pid},
+ * {@code N/member.log} and {@code N/faults} of each; the members themselves keep nothing on disk.
  */
-final class LocalGroup extends LocalProcesses<Integer> implements Target<Integer> {
+final class LocalGroup extends LocalProcesses<Integer> implements NetworkTarget<Integer> {
     private final GroupConfig config;
 
     private LocalGroup(Path root, GroupConfig config) {
@@ -69,7 +75,58 @@ final class LocalGroup extends LocalProcesses<Integer> implements Target<Integer
                 "--config",
                 TargetKind.GROUP.fileIn(root()).toString(),
                 "--id",
-                member.toString());
+                member.toString(),
+                "--faults",
+                faults(member).path().toString());
+    }
+
+    private DatagramFaultsFile faults(Integer member) {
+        return new DatagramFaultsFile(root().resolve(member.toString()).resolve("faults"));
+    }
+
+    /** Replaces the datagram faults of these members, and returns when the running ones have applied them. */
+    void disturb(List<Integer> members, IntFunction<DatagramFaults> faults, ShellState state)
+            throws IOException, InterruptedException {
+        members.forEach(this::pid);
+        state.beforeFault(
+                new Fault(Fault.Kind.NETWORK, names(members), "disturb " + String.join(", ", names(members))));
+        set(members, member -> Optional.of(faults.apply(member)));
+    }
+
+    /** Restores the datagram faults that these members were started with. Returns as {@link #disturb}. */
+    void heal(List<Integer> members, ShellState state) throws IOException, InterruptedException {
+        set(members, member -> Optional.empty());
+        state.repaired(Fault.Kind.NETWORK, names(members));
+    }
+
+    @Override
+    public boolean allowsNetworkFaults() {
+        return true;
+    }
+
+    @Override
+    public boolean hasNetworkFaults() throws IOException {
+        for (Integer member : ids()) {
+            if (faults(member).read().isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void set(List<Integer> members, IntFunction<Optional<DatagramFaults>> wanted)
+            throws IOException, InterruptedException {
+        FaultFiles.change(
+                this,
+                member -> faults(member).followed().isPending(),
+                member -> "stop the group and start it again",
+                () -> {
+                    for (Integer member : members) {
+                        if (!faults(member).read().equals(wanted.apply(member))) {
+                            faults(member).write(wanted.apply(member));
+                        }
+                    }
+                });
     }
 
     public GroupView view() {
@@ -82,6 +139,9 @@ final class LocalGroup extends LocalProcesses<Integer> implements Target<Integer
      * @param furtherWords of each member's command line
      */
     public Map<Integer, Process> start(List<String> furtherWords, Environment environment) throws IOException {
+        for (Integer member : ids()) {
+            faults(member).followed().delete();
+        }
         Map<Integer, Process> started = startDead(ids(), furtherWords, environment);
         if (started.size() < ids().size()) {
             throw busy();

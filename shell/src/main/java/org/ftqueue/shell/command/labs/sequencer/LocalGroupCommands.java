@@ -26,6 +26,8 @@ import picocli.CommandLine.Parameters;
     LocalTree.Pause.class,
     LocalTree.Resume.class,
     LocalTree.Kill.class,
+    NetworkCommands.Disturb.class,
+    NetworkCommands.Heal.class,
     LocalTree.Logs.class,
     LocalTree.Stop.class
 })
@@ -41,9 +43,13 @@ final class LocalGroupCommands extends LocalTree {
         }
     }
 
-    /** Returns the group of {@code --dir}, or else the current group, or else the group in the state directory. */
     @Override
     protected Target<?> target(Invocation shell) throws IOException {
+        return group(shell);
+    }
+
+    /** Returns the group of {@code --dir}, or else the current group, or else the group in the state directory. */
+    static LocalGroup group(Invocation shell) throws IOException {
         Path usual = shell.environment().state().defaultGroup();
         Path path = shell.namedDirectory()
                 .or(() -> shell.environment().state().currentDirectory())

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.labs.sequencer;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -12,9 +13,10 @@ import org.ftqueue.shell.command.doctor.Check;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Lab;
 import org.ftqueue.shell.targets.LabView;
+import org.ftqueue.shell.targets.NetworkTarget;
 
 /** Gives the rest of the shell its access to sequencer groups. */
-public final class SequencerLab implements Lab, LabView.Source, Check.OfLab {
+public final class SequencerLab implements Lab, LabView.Source, NetworkTarget.Source, Check.OfLab {
     @Override
     public boolean describes(Path file) {
         return GroupConfigFile.describesGroup(file);
@@ -36,6 +38,11 @@ public final class SequencerLab implements Lab, LabView.Source, Check.OfLab {
     @Override
     public LabView look(ClusterChoice choice, Duration timeout) {
         return GroupView.of(choice, timeout);
+    }
+
+    @Override
+    public NetworkTarget<?> targetIn(Path directory) throws IOException {
+        return LocalGroup.open(LocalGroup.resolved(directory));
     }
 
     @Override

@@ -68,13 +68,7 @@ final class SequencerLocalStart extends ShellCommand implements Trait.StartsTemp
         var started = group.start(further, shell.environment());
         shell.state().repaired(Fault.Kind.DOWN, group.names(started.keySet()));
         GroupView view = group.awaitRunning(started);
-        faults.seed().ifPresent(seed -> {
-            // The output of a failed test must have it.
-            if (shell.output().forPeople()
-                    || shell.environment().state().temporary().isPresent()) {
-                shell.output().remark("the random faults use --seed " + seed);
-            }
-        });
+        faults.remarkSeed(shell);
         return told(group, view, shell);
     }
 

@@ -12,6 +12,7 @@ import org.ftqueue.lab.sequencer.Instruments;
 import org.ftqueue.lab.sequencer.config.GroupConfig;
 import org.ftqueue.lab.sequencer.config.GroupConfigFile;
 import org.ftqueue.lab.sequencer.config.MemberConfig;
+import org.ftqueue.lab.sequencer.net.DatagramFaultsFile;
 import org.ftqueue.lab.sequencer.node.SequencerNode;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -88,6 +89,13 @@ final class SequencerStart extends ShellCommand {
     @Mixin
     private FaultOptions faults;
 
+    @Option(
+            names = "--faults",
+            paramLabel = "FILE",
+            hidden = true,
+            description = "File with the datagram faults that 'ftq sequencer local' injects.")
+    private Path faultsFile;
+
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
         int self = memberId();
@@ -104,6 +112,10 @@ final class SequencerStart extends ShellCommand {
         }
         requireLoopback(config.members().get(self));
         SequencerNode node = SequencerNode.start(config, self, faults.of(self), instruments(self));
+        if (faultsFile != null) {
+            new DatagramFaultsFile(faultsFile)
+                    .follow(faults.of(self), next -> node.change(next).join());
+        }
         return Foreground.run(node::close, node::awaitStopped);
     }
 
