@@ -96,6 +96,8 @@ final class OutputContract {
             Map.entry("load start", "TemporaryClusterIT"),
             Map.entry("load wait", "TemporaryClusterIT"),
             Map.entry("load check", "TemporaryClusterIT"),
+            Map.entry("chaos", "ChaosIT"),
+            Map.entry("app restart-failed", "ChaosIT"),
             Map.entry("queue export", "JobFilesIT"),
             Map.entry("definitions export", "DefinitionsIT"),
             Map.entry("definitions check", "DefinitionsIT"),
@@ -309,6 +311,9 @@ final class OutputContract {
                 answering("sequencer local status", "", alone + "\trunning\n", MEMBER_FIELDS + " process"),
                 answering("sequencer local pause", "0", "0\n", "id pid done").undoneBy("sequencer local resume 0"),
                 answering("sequencer local resume", "0", "0\n", "id pid done").after("sequencer local pause 0"),
+                answering("sequencer local disturb", "--delay 0..1", "0\n", "disturbed")
+                        .undoneBy("sequencer local heal"),
+                answering("sequencer local heal", "0", "0\n", "healed"),
                 answering("sequencer local kill", "0", "0\n", "id pid done")
                         .undoneBy("sequencer local start --members 1")
                         .slowly(),

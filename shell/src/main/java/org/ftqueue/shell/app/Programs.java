@@ -99,6 +99,11 @@ public final class Programs {
         events.listeners.add(listener);
     }
 
+    /** Removes a listener. */
+    public void stopListening(ProgramListener listener) {
+        events.listeners.remove(listener);
+    }
+
     /** Returns the names of all programs, also of dead ones, in the order of their first starts. */
     public synchronized List<String> names() {
         return List.copyOf(apps.keySet());

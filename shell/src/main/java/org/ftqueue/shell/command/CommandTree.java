@@ -126,6 +126,7 @@ final class CommandTree {
             new TopLevel("app", AppCommands.class),
             new TopLevel("run", RunCommand.class),
             new TopLevel("load", LoadCommands.class),
+            new TopLevel("chaos", ChaosCommand.class),
             new TopLevel("sleep", SleepCommand.class),
             new TopLevel("echo", EchoCommand.class),
             new TopLevel("doctor", DoctorCommand.class),

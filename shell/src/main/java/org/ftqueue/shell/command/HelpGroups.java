@@ -28,7 +28,7 @@ final class HelpGroups {
             new Group("Demos and benchmarks", List.of("demo", "bench")),
             new Group(
                     "Write scripts and fault tests",
-                    List.of("test", "expect", "app", "run", "load", "source", "sleep", "echo", "timing")),
+                    List.of("test", "expect", "app", "run", "chaos", "load", "source", "sleep", "echo", "timing")),
             new Group(
                     "Classic operations, by queue id",
                     List.of("qCreate", "qDestroy", "qId", "qPush", "qPop", "qTop", "qSize")),

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ftqueue.shell.command.labs.report.ReportFiles;
 import org.ftqueue.shell.command.test.CapturedOutput;
 import org.ftqueue.shell.command.test.JunitReport;
 import org.ftqueue.shell.command.test.TestFiles;
@@ -19,8 +18,6 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.ChaosSeeds;
 import org.ftqueue.shell.invocation.GracefulShutdown;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.recording.RecordedShell;
-import org.ftqueue.shell.recording.Recorder;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.ErrorLines;
@@ -51,7 +48,6 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ftq test conf/scripts/faults",
             "  ftq test kill-leader.ftq --repeat 20 --junit report.xml",
-            "  ftq test kill-leader.ftq --report reports",
             "",
             "A script:",
             "  local start --temporary",
@@ -92,13 +88,6 @@ final class TestCommand extends NestingCommand {
     @Option(names = "--junit", paramLabel = "FILE", description = "Also write the results as JUnit XML, for CI.")
     private @Nullable Path junit;
 
-    @Option(
-            names = "--report",
-            paramLabel = "DIR",
-            description = "Write an HTML page for each run into this directory: a timeline with the commands, faults,"
-                    + " leaders and jobs, and the programs' output.")
-    private @Nullable Path reportDirectory;
-
     @Option(names = "--echo", description = "Print each command with its result on standard error, while it runs.")
     private boolean echo;
 
@@ -110,10 +99,6 @@ final class TestCommand extends NestingCommand {
         if (junit != null && (TestFiles.isScript(junit) || Files.isDirectory(junit))) {
             throw Failure.usage("--junit " + junit
                     + " names the file for the report, such as report.xml; it cannot be a script or a directory");
-        }
-        if (reportDirectory != null && (TestFiles.isScript(reportDirectory) || Files.isRegularFile(reportDirectory))) {
-            throw Failure.usage("--report " + reportDirectory
-                    + " names the directory for the reports, such as reports; it cannot be a script or another file");
         }
         if (isCheck()) {
             return ExitCode.APPLIED;
@@ -142,7 +127,6 @@ final class TestCommand extends NestingCommand {
     private ExitCode runAll(List<Path> scripts, Invocation shell) throws IOException {
         List<TestRun> runs = new ArrayList<>();
         Optional<JunitReport> report = Optional.ofNullable(junit).map(JunitReport::new);
-        Optional<ReportFiles> pages = Optional.ofNullable(reportDirectory).map(path -> new ReportFiles(path, scripts));
         for (Path script : scripts) {
             for (int repetition = 1; repetition <= repeat; repetition++) {
                 int shown = repeat == 1 ? 0 : repetition;
@@ -151,11 +135,10 @@ final class TestCommand extends NestingCommand {
                 if (report.isPresent()) {
                     report.get().update(runs);
                 }
-                TestRun run = pages.isPresent()
-                        ? runWithReport(script, shown, pages.get(), shell)
-                        : run(script, shown, Optional.empty(), shell);
+                TestRun run = run(script, shown, shell);
                 boolean interrupted = Thread.interrupted() || run.code() == ExitCode.INTERRUPTED.code();
                 runs.set(runs.size() - 1, run);
+                tell(run, shell);
                 if (interrupted) {
                     summarise(runs, shell);
                     throw Failure.interrupted();
@@ -165,37 +148,24 @@ final class TestCommand extends NestingCommand {
         return summarise(runs, shell);
     }
 
-    private TestRun runWithReport(Path script, int repetition, ReportFiles pages, Invocation shell) throws IOException {
-        Path file = pages.begin(TestRun.unfinished(script, repetition));
-        Recorder recorder = Recorder.fromNow(shell.environment().variables());
-        TestRun run = run(script, repetition, Optional.of(recorder), shell);
-        pages.write(file, run, recorder);
-        tell(List.of("    report: " + file), shell);
-        return run;
-    }
-
-    /** Runs a script, and prints its result. */
-    private TestRun run(Path script, int repetition, Optional<Recorder> recorder, Invocation shell) {
+    private TestRun run(Path script, int repetition, Invocation shell) {
         boolean live = echo || root().echoes();
         CapturedOutput transcript = new CapturedOutput(TRANSCRIPT_BYTES);
-        PrintStream shown = live ? transcript.streamAlsoTo(shell.environment().err()) : transcript.stream();
-        PrintStream out = recorder.isPresent() ? RecordedShell.output(recorder.get(), shown) : shown;
+        PrintStream out = live ? transcript.streamAlsoTo(shell.environment().err()) : transcript.stream();
         Optional<StatusLine> status = live ? Optional.empty() : shell.statusLine();
         status.ifPresent(line -> line.show("running " + script));
         ChaosSeeds seeds = new ChaosSeeds(seed == null ? OptionalLong.empty() : OptionalLong.of(seed));
         long startNanos = System.nanoTime();
         int code;
         try {
-            code = root().runInNewShell(script, Mode.CHECK, out, seeds, Optional.empty());
-            code = code == 0 ? root().runInNewShell(script, Mode.TEST, out, seeds, recorder) : code;
+            code = root().runInNewShell(script, Mode.CHECK, out, seeds);
+            code = code == 0 ? root().runInNewShell(script, Mode.TEST, out, seeds) : code;
         } finally {
             status.ifPresent(StatusLine::close);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-        TestRun run = new TestRun(
+        return new TestRun(
                 script, repetition, code, took, code == 0 ? List.of() : lastLines(transcript), seeds.firstUsed());
-        tell(run, shell);
-        return run;
     }
 
     private static List<String> lastLines(CapturedOutput transcript) {
@@ -206,14 +176,10 @@ final class TestCommand extends NestingCommand {
         return shown;
     }
 
+    /** Data comes at the end, so a person who waits for it gets these lines on standard error. */
     private static void tell(TestRun run, Invocation shell) {
         List<String> lines = new ArrayList<>(List.of(run.line()));
         run.details().forEach(line -> lines.add(("    " + line.replace("\t", "  ")).stripTrailing()));
-        tell(lines, shell);
-    }
-
-    /** Data comes at the end, so a person who waits for it gets these lines on standard error. */
-    private static void tell(List<String> lines, Invocation shell) {
         for (String line : lines) {
             if (shell.output().format().isData()) {
                 new ErrorLines(shell.environment().err()).remark(line);

@@ -19,7 +19,7 @@ public final class ShutdownHook {
     }
 
     /** Returns whether the process has begun to run its hooks. */
-    static boolean isEnding() {
+    public static boolean isEnding() {
         return !remove(new Thread(() -> {}, "no-hook"));
     }
 

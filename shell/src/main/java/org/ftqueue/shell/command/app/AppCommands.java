@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
     AppCommands.Resume.class,
     AppCommands.Restart.class,
     AppCommands.Isolate.class,
+    AppRestartFailed.class,
     AppCommands.Status.class,
     AppCommands.Logs.class
 })

@@ -57,6 +57,12 @@ public final class CapturedOutput extends OutputStream {
         bytes.write(more, offset + length - kept, kept);
     }
 
+    /** Drops all that was printed so far. */
+    public synchronized void clear() {
+        bytes.reset();
+        written = 0;
+    }
+
     /** Returns whether the beginning was dropped. */
     public synchronized boolean isCut() {
         return written > maxBytes;

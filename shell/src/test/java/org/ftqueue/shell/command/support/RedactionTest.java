@@ -1,4 +1,4 @@
-package org.ftqueue.shell.render;
+package org.ftqueue.shell.command.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
