@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand;
+import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -32,11 +33,48 @@ class FaultScriptsIT {
         assertThat(home).isEmptyDirectory();
     }
 
-    /** The shipped scripts run all commands of the second script, so that one is only checked. */
+    @Test
+    void theNaiveWorkerBooksTwiceAndTheRightOnePasses(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) {
+        FtqCommand.Ended ended = FtqCommand.in(UserEnvironment.at(home))
+                .with("TMPDIR", home.toString())
+                .runWithin(
+                        SECONDS, "test", scripts.resolveSibling("apps/python").toString());
+
+        assertThat(ended.out())
+                .containsPattern("FAIL  .*naive.ftq")
+                .containsPattern("wrong output: run -- python3 ../count.py\n +expected: \"1\"\n +actual: +\"2\"")
+                .containsPattern("PASS  .*right.ftq");
+    }
+
+    @Test
+    void theOtherApplicationsAndTheirPageHaveNoMistake(@TempDir Path home) throws IOException {
+        InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home));
+        for (String script : List.of("java/naive", "java/right", "route/naive", "route/right")) {
+            ftq.done(
+                    "--check",
+                    "-f",
+                    scripts.resolveSibling("apps/" + script + ".ftq").toString());
+        }
+        for (String block : PageBlocks.of("jobs/test-your-application.md", "text")) {
+            if (block.startsWith("#")) {
+                ftq.done(
+                        "--check",
+                        "-f",
+                        Files.writeString(home.resolve("page.ftq"), block).toString());
+            }
+        }
+    }
+
+    /** The shipped scripts cause all faults of the page. So its first script runs without its fault, and the second is only checked. */
     @Test
     void thePageShowsWhatAFailureLooksLike(@TempDir Path home) throws IOException {
         List<String> blocks = PageBlocks.of("operating/fault-tests.md", "text");
-        Files.writeString(home.resolve("failover.ftq"), blocks.get(0).replace("expect 3", "expect 4"));
+        Files.writeString(
+                home.resolve("failover.ftq"),
+                blocks.get(0)
+                        .replace("expect 3", "expect 4")
+                        .replace("--temporary", "--temporary --nodes 1")
+                        .replace("local kill leader", "local status"));
         Files.writeString(home.resolve("partition.ftq"), blocks.get(2));
 
         FtqCommand.Ended ended = FtqCommand.in(UserEnvironment.at(home))

@@ -49,6 +49,25 @@ class JobCommandsIT {
     }
 
     @Test
+    void aWaitEndsOnlyWithoutReadyLeasedAndDelayedJobs() {
+        String wait = "queue wait awaited-next awaited --deadline 500ms";
+        done("queue create awaited");
+        done("queue push awaited a --delay 1h");
+        // A queue that does not exist is no error while a job could still create it.
+        assertOneLine(3, "'awaited' has 0 ready, 0 leased and 1 delayed", wait);
+        done("queue purge awaited --yes");
+        assertOneLine(1, "awaited-next", "queue wait awaited-next awaited");
+
+        done("queue create awaited-next");
+        done("queue push awaited b");
+        assertOneLine(3, "'awaited' has 1 ready", wait);
+        String lease = done("queue take awaited --lease 1h").split("\t", -1)[0];
+        assertOneLine(3, "0 ready, 1 leased", wait);
+        done("queue reject awaited " + lease);
+        assertOneLine(0, "dead letters of 'awaited': 1", "queue wait awaited-next awaited");
+    }
+
+    @Test
     void showAndTopHaveTheTimesOfJobs() {
         done("queue create timed");
         // 'top' may ask a node that has only just begun to measure.

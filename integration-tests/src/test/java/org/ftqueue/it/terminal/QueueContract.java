@@ -50,6 +50,8 @@ final class QueueContract {
                 answering("queue top", "headed", "head\n", "item position")
                         .after("queue create headed", "queue push headed head"),
                 answering("queue size", "sized", "0\n", "size position").after("queue create sized"),
+                answering("queue wait", "awaited", "", "queues[] label acknowledged dead")
+                        .after("queue create awaited"),
                 answering("queue move", "moved-1 moved-2", "2\n", "moved position requestId")
                         .after("queue create moved-1", "queue create moved-2", "queue push moved-1 one two"),
                 answering("queue import", "jobs {dir}/one.jsonl", "1\n", "records imported storedBefore duplicates")

@@ -34,6 +34,13 @@ class ExpectTest {
                 "expect --match '^b$' -- echo \"a\\nb\\nc\"",
                 "expect --code 4,7 -- queue size jobs",
                 "expect --code 1 -- expect a -- echo b",
+                "expect --at-least 10 -- echo 10",
+                "expect --at-least -1 --at-most 0.5 -- echo ' 0.50'",
+                "expect --at-most 1 --field n -- echo '{\"n\":1}'",
+                "expect --code 1 -- expect --at-least 10 -- echo 9",
+                "expect --code 1 -- expect --at-most 9 -- echo 10",
+                "expect --code 1 -- expect --at-most 9 -- echo none",
+                "expect --code 1 -- expect --at-most 9 -- sleep 1ms",
                 "expect --within 1s a -- echo a"
             })
     void passesInSilence(String line) {
@@ -86,6 +93,13 @@ class ExpectTest {
     }
 
     @Test
+    void aNumberOutOfRangeShowsTheRange() {
+        assertThat(world.run("-e", "expect --at-least 1 --at-most 2 -- echo 3")).isEqualTo(1);
+        assertThat(world.err()).contains("expected: a number that is at least 1 and at most 2\n", "actual:   \"3\"");
+        assertThat(world.run("-e", "expect --at-least 2 --at-most 1 -- echo 3")).isEqualTo(2);
+    }
+
+    @Test
     void aMissingFieldListsTheOthers() {
         assertThat(world.run("-e", "expect x --field node -- echo " + JSON)).isEqualTo(1);
         assertThat(world.err()).contains("no such field; there are ok, none, empty, nodes.id, nodes.at.port");
@@ -102,7 +116,7 @@ class ExpectTest {
                 "expect 3 queue size jobs                  | needs --",
                 "expect 3 --                               | needs --",
                 "expect a b -- echo a b                    | put it in quotes",
-                "expect --field ok -- version              | needs a TEXT or --match",
+                "expect --field ok -- version              | needs a TEXT, --match",
                 "expect a --field ok -- echo text          | --field needs JSON",
                 "expect --within 1s -- queue pop jobs      | only commands that change nothing",
                 "expect --within 1s -- source other.ftq    | only commands that change nothing"

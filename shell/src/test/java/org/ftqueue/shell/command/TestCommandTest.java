@@ -10,8 +10,12 @@ import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.ftqueue.shell.command.test.TestRun;
 import org.ftqueue.shell.environment.TestEnvironment;
+import org.ftqueue.shell.local.LocalDirectory;
+import org.ftqueue.shell.local.NewCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 
 /** {@code ftq test} on scripts that need no cluster. */
@@ -71,10 +75,27 @@ class TestCommandTest {
     @Test
     void aMistakeFailsBeforeAnyCommandRunsAndNoDashHidesOne() throws IOException {
         String parsed = script("a.ftq", "echo first", "-queue psuh jobs");
-        String later = script("b.ftq", "-queue size jobs", "-load check");
+        String later = script("b.ftq", "-expect 1 -- echo 2", "-load check");
 
         assertThat(world.run("test", parsed, later)).isEqualTo(1);
         assertThat(output()).doesNotContain("    first").contains("    ftq> -load check", "0 passed, 2 failed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queue size jobs", "local stop", "sequencer local stop", "causal local stop"})
+    void aScriptGetsNeitherTheCurrentClusterNorThatOfAVariable(String line) throws IOException {
+        Path usual = directory.resolve("state/ftqueue/local");
+        new NewCluster("local", 1).writeTo(LocalDirectory.create(usual));
+        assertThat(world.run("use", usual.toString())).isZero();
+        String script = script("a.ftq", "-" + line);
+
+        assertThat(world.run("test", script)).isEqualTo(1);
+        assertThat(world.out()).contains("a test does not use your current cluster");
+        assertThat(world.variable("FTQ_CONTEXT", "local").run("test", script)).isEqualTo(1);
+        assertThat(world.out()).contains("a test does not use your current cluster");
+        assertThat(world.run("test", script("b.ftq", "local link"), "--dir", usual.toString()))
+                .as(world.out())
+                .isZero();
     }
 
     @Test

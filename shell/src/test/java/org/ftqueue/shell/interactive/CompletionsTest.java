@@ -35,7 +35,8 @@ class CompletionsTest {
 
     private static final CommandLine TREE = TestEnvironment.tree();
 
-    private final Completions completions = new Completions(TREE, () -> GLANCE, CompletionsTest::items);
+    private final Completions completions =
+            new Completions(TREE, () -> GLANCE, CompletionsTest::items, () -> List.of("worker", "web"));
 
     /** Only the queue 'jobs' has items: one in each state, numbered like the state. */
     private static List<Suggestion> items(QueueRef queue, List<ItemState> states) {
@@ -51,6 +52,10 @@ class CompletionsTest {
             quoteCharacter = '`',
             value = {
                 "que                      | queue",
+                "app kill w               | worker,web",
+                "app kill worker w        | ``",
+                "expect -- app logs wo    | worker",
+                "queue wait jobs j        | jobs",
                 "ex                       | expect,exit",
                 "-que                     | ``",
                 "ftq que                  | queue",

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
             "FTQ_CONNECT leads ftq and the client libraries there, FTQ_API the JSON API, and AWS_ENDPOINT_URL",
             "the SQS clients.",
             ProgramCommand.PATHS,
-            "The program and its children are killed when the script or prompt ends. If it exits by itself with an",
-            "error, the script fails."
+            "The program and its children are killed when the script or prompt ends. If it exits by itself",
+            "with an error, the script fails."
         },
         footer = {
             "",

@@ -55,14 +55,19 @@ final class QueueWait extends ReadingCommand implements DashedWords {
      *
      * @param missing the failure for the first queue that does not exist; a job of another queue may yet create it
      */
-    private record Round(List<QueueDetails> queues, Optional<Failure> missing) {
+    record Round(List<QueueDetails> queues, Optional<Failure> missing) {
         List<QueueDetails> busy() {
             return queues.stream()
                     .filter(queue -> queue.summary().size() + queue.leased() + queue.delayed() > 0)
                     .toList();
         }
 
-        List<QueueSummary> totals() {
+        /** Returns whether all queues were empty at the end of an earlier round that found no job either. */
+        boolean isIdleSince(Round earlier) {
+            return busy().isEmpty() && totals().equals(earlier.totals());
+        }
+
+        private List<QueueSummary> totals() {
             return queues.stream().map(QueueDetails::summary).toList();
         }
     }
@@ -78,7 +83,7 @@ final class QueueWait extends ReadingCommand implements DashedWords {
             if (round.busy().isEmpty()) {
                 Round first = round;
                 round = read(operations);
-                if (round.busy().isEmpty() && round.totals().equals(first.totals())) {
+                if (round.isIdleSince(first)) {
                     return finish(round, shell);
                 }
             }
