@@ -4,6 +4,7 @@ Arguments: the JSON of 'ftq cluster status', a queue, and the file for which the
 """
 
 import json
+import logging
 import socket
 import sys
 import threading
@@ -14,6 +15,7 @@ from pathlib import Path
 
 import ftqueue
 
+logging.disable()  # the test compares the whole output
 nodes = json.loads(Path(sys.argv[1]).read_text())["nodes"]
 queue, signal = sys.argv[2], Path(sys.argv[3])
 
@@ -75,7 +77,7 @@ def in_background(name: str, wait: Callable[[], None]) -> threading.Thread:
 
 # The client knows only a follower, and learns the leader's address from it.
 follower = next(node["endpoints"]["binary"] for node in nodes if node["role"] != "leader")
-client = ftqueue.connect(follower, deadline=300)
+client = ftqueue.connect(follower, timeout=300)
 push(client)
 opened = connections()
 for each in opened:
@@ -87,7 +89,7 @@ while not signal.exists():
 
 threads = [
     in_background("binary open", partial(push, client)),
-    in_background("binary new", lambda: push(ftqueue.connect(follower, deadline=300))),
+    in_background("binary new", lambda: push(ftqueue.connect(follower, timeout=300))),
 ]
 for age, group in (("open", opened), ("new", connections())):
     for each in group:

@@ -65,6 +65,8 @@ class LoadBalancerIT {
             queue id jobs
             queue top jobs
             queue size jobs
+            queue create idle
+            queue wait idle
             queue pop jobs
             work jobs --count 1 -- tr a-z A-Z
             queue set leased --max-deliveries 5
@@ -208,6 +210,8 @@ class LoadBalancerIT {
             Map.entry("source", "runs other commands"),
             Map.entry("expect", "runs other commands"),
             Map.entry("test", "runs other commands"),
+            Map.entry("app", "works only on a local cluster"),
+            Map.entry("run", "runs a program, which has its own client"),
             Map.entry("load", "needs one shell for its commands, and has the clients of 'bench queue'"),
             Map.entry("help", "prints text"));
 

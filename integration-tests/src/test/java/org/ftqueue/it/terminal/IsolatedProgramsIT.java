@@ -16,11 +16,9 @@ class IsolatedProgramsIT {
 
     /** A program that is not isolated sends the same requests later. When it has all its answers, the isolated ones have none. */
     private static final String SCRIPT = """
-            local start --temporary --nodes 2
             queue create cut; queue create free; queue create jobs; queue create pushed
-            run -- sh -c 'ftq cluster status -o json > nodes.json'
 
-            app start probe -- python3 ./every_protocol.py nodes.json cut go
+            app start probe -- python3 ./every_protocol.py ./nodes.json cut go
             app start worker -- ftq work jobs --lease 1s -- true
             app start pusher -- sh -c '[ ! -e go ] || { ftq queue push pushed x --deadline 1s 2> errors; echo exit $?; }'
             queue push jobs first; queue wait jobs
@@ -33,7 +31,7 @@ class IsolatedProgramsIT {
             queue push jobs second
             run -- touch go
             expect --within 60s --match '^sent' -- app logs probe
-            expect --match '^all were answered' -- run -- python3 ./every_protocol.py nodes.json free go
+            expect --match '^all were answered' -- run -- python3 ./every_protocol.py ./nodes.json free go
 
             # It also holds for the child of a restarted program, and at a restarted node.
             local restart follower
@@ -62,12 +60,17 @@ class IsolatedProgramsIT {
                 .with("PYTHONPATH", REPOSITORY.resolve("ratis-node/python/src").toString())
                 .with("PYTHONDONTWRITEBYTECODE", "1");
 
-        Ended ended = FtqCommand.in(user)
-                .runWithin(
-                        600,
-                        "test",
-                        Files.writeString(home.resolve("isolate.ftq"), SCRIPT).toString());
+        InProcessFtq ftq = new InProcessFtq(user);
+        try {
+            ftq.done("local", "start", "--nodes", "2");
+            Files.writeString(home.resolve("nodes.json"), ftq.done("cluster", "status", "-o", "json"));
 
-        assertThat(ended.code()).as(ended.out()).isZero();
+            Ended ended = ftq.run(
+                    "-f", Files.writeString(home.resolve("isolate.ftq"), SCRIPT).toString());
+
+            assertThat(ended.code()).as(ended.err()).isZero();
+        } finally {
+            ftq.run("local", "stop");
+        }
     }
 }

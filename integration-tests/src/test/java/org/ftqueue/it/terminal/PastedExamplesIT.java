@@ -36,8 +36,8 @@ class PastedExamplesIT {
     private static final Pattern EXAMPLE = Pattern.compile(
             "(?m)^(?: {2}|\\$ )?(?:shell/)?ftq ((?:(?:queue|group|batch|schedule|q[A-Z]\\w+) |-e 'q).*?)(?: {2}| [|>#&]|$)");
 
-    /** These are meant for all queues, or open an editor. */
-    private static final Pattern LEFT_OUT = Pattern.compile("queue limits|resume --all|--edit");
+    /** These are meant for all queues, open an editor, or wait for a worker. */
+    private static final Pattern LEFT_OUT = Pattern.compile("queue limits|resume --all|--edit|queue wait");
 
     @TempDir
     private static Path home;

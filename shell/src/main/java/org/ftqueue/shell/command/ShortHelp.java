@@ -14,7 +14,7 @@ final class ShortHelp {
             Chat      chat create Ann            chat open Ann
                       0|REGEX lists, 1|NAME creates, 2|NAME logs in, 3| logs out,
                       4| deletes your account, 5|NAME|TEXT sends, 6| reads
-            Scripts   test, expect, load, source, sleep, echo, watch, timing
+            Scripts   test, expect, app, run, load, source, sleep, echo, watch, timing
             Jobs      schedule, batch, group, definitions, sqs, outbox, worker
             Operate   use, cluster, console, doctor, node, log, config, cert, access,
                       invite, session, backup, recover, support-dump, completion, version
