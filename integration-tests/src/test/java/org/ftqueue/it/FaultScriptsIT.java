@@ -23,14 +23,24 @@ class FaultScriptsIT {
     private final Path scripts = Distribution.ofSystemProperty().home().resolve("conf/scripts/faults");
 
     @Test
-    void allPass(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws IOException {
+    void allPass(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home,
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path reports)
+            throws IOException {
         FtqCommand.Ended ended = FtqCommand.in(UserEnvironment.at(home))
                 .with("TMPDIR", home.toString())
-                .runWithin(SECONDS, "test", scripts.toString());
+                .runWithin(SECONDS, "test", scripts.toString(), "--report", reports.toString());
 
         assertThat(ended.out()).endsWith("\n" + files().size() + " passed, 0 failed\n");
         assertThat(ended.code()).as(ended.err()).isZero();
         assertThat(home).isEmptyDirectory();
+        assertThat(reports.toFile().list()).hasSameSizeAs(files());
+        assertThat(reports.resolve("leader-cut-off.html"))
+                .content()
+                .contains("s: leader, term ", "s: isolate n", " is healed", ": not committed, then overwritten");
+        assertThat(reports.resolve("leader-paused.html")).content().contains("s: pause n", " is resumed");
+        assertThat(reports.resolve("leader-killed.html")).content().contains("s: kill n", " runs again");
+        assertThat(reports.resolve("sequencer-bad-network.html")).content().containsPattern("s: \\d+ finished");
     }
 
     @Test

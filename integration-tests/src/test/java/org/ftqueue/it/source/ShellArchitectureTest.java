@@ -39,6 +39,7 @@ class ShellArchitectureTest {
             Map.entry("invocation", List.of("environment", "render", "local", "load", "app")),
             Map.entry("app", List.of("environment", "local")),
             Map.entry("jobfile", List.of("environment", "render", "invocation")),
+            Map.entry("recording", List.of("environment", "render", "repl", "app", "invocation")),
             Map.entry("restore", List.of("environment", "render")),
             Map.entry("targets", List.of("environment", "health", "render", "local", "invocation")),
             commands("access", "command.cert"),
@@ -60,6 +61,7 @@ class ShellArchitectureTest {
             commands("labs.causal", "command.labs.causal.client", "command.local"),
             commands("labs.causal.client"),
             commands("labs.clocks"),
+            commands("labs.report", "command.test", "recording"),
             commands(
                     "labs.sequencer",
                     "command.labs.sequencer.multicast",

@@ -121,6 +121,7 @@ class TemporaryClusterIT {
 
         assertThat(test.exitValue()).isEqualTo(130);
         assertThat(Files.readString(home.resolve("output"))).endsWith("0 passed, 1 failed\nftq: interrupted\n");
+        assertThat(home.resolve("test.html")).content().contains(">Interrupted<", "s: pause member 1", "s: sleep 5m");
         assertThat(processes()).isEmpty();
         assertThat(temporary).isEmptyDirectory();
     }
@@ -133,6 +134,7 @@ class TemporaryClusterIT {
 
         test.destroyForcibly().waitFor();
         assertThat(home.resolve("report.xml")).content().contains("failures=\"1\"", "has not finished");
+        assertThat(home.resolve("test.html")).content().contains(">Interrupted<", "has not finished");
         await().until(() -> processes().size() == 1);
         ftq.done("-e", GROUP + 1);
 
@@ -151,7 +153,9 @@ class TemporaryClusterIT {
                         script,
                         "--echo",
                         "--junit",
-                        home.resolve("report.xml").toString())
+                        home.resolve("report.xml").toString(),
+                        "--report",
+                        home.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         user.applyTo(command.environment());

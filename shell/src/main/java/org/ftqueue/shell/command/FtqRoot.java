@@ -30,6 +30,8 @@ import org.ftqueue.shell.invocation.Invocation.InputUse;
 import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.ShellState;
+import org.ftqueue.shell.recording.RecordedShell;
+import org.ftqueue.shell.recording.Recorder;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.repl.BatchReader;
 import org.ftqueue.shell.repl.LineRunner;
@@ -133,6 +135,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     private int nesting;
     private String thrownLast = "";
     private ScriptContext context = ScriptContext.NONE;
+    private Optional<RecordedShell> recorded = Optional.empty();
     private Map<String, String> variablesOfLine = Map.of();
 
     private FtqRoot(
@@ -187,8 +190,10 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
      * Runs or checks a script as a new process would, with the options of the current command. Returns its exit code.
      *
      * @param transcript gets all output and errors, and in a test each line of the script
+     * @param recorder gets what happens in the shell; empty without a report
      */
-    int runInNewShell(Path script, BatchReader.Mode mode, PrintStream transcript, ChaosSeeds seeds) {
+    int runInNewShell(
+            Path script, BatchReader.Mode mode, PrintStream transcript, ChaosSeeds seeds, Optional<Recorder> recorder) {
         Environment world = environment.ofNewShell(transcript);
         environment.state().temporary().ifPresent(world.state()::useTemporary);
         ShellState ofShell = new ShellState(world, seeds);
@@ -196,11 +201,14 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         shell.options = invocation().options().forNewShell();
         shell.current = new FailureReport(transcript, List.of());
         ScriptContext ofScript = new ScriptContext(false, mode == BatchReader.Mode.TEST, mode, context.files());
+        shell.recorded = recorder.map(each -> new RecordedShell(each, shell.invocation()));
         return shell.runAndEnd(root -> {
             try {
                 return ofScript.runFile(root, script, 1);
             } catch (IOException | RuntimeException unreadable) {
                 return root.failed(unreadable, root.current);
+            } finally {
+                root.recorded.ifPresent(RecordedShell::close);
             }
         });
     }
@@ -228,7 +236,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         FtqRoot inner = inside(invocation().in(world), use);
         inner.context = ofScript;
         inner.timing = timing;
-        return inner::runLine;
+        inner.recorded = recorded;
+        return recorded.isPresent() ? recorded.get().recording(inner::runLine) : inner::runLine;
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ftqueue.shell.command.labs.report.ReportFiles;
 import org.ftqueue.shell.command.test.CapturedOutput;
 import org.ftqueue.shell.command.test.JunitReport;
 import org.ftqueue.shell.command.test.TestFiles;
@@ -18,6 +19,8 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.ChaosSeeds;
 import org.ftqueue.shell.invocation.GracefulShutdown;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.recording.RecordedShell;
+import org.ftqueue.shell.recording.Recorder;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.ErrorLines;
@@ -48,6 +51,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ftq test conf/scripts/faults",
             "  ftq test kill-leader.ftq --repeat 20 --junit report.xml",
+            "  ftq test kill-leader.ftq --report reports",
             "",
             "A script:",
             "  local start --temporary",
@@ -88,6 +92,13 @@ final class TestCommand extends NestingCommand {
     @Option(names = "--junit", paramLabel = "FILE", description = "Also write the results as JUnit XML, for CI.")
     private @Nullable Path junit;
 
+    @Option(
+            names = "--report",
+            paramLabel = "DIR",
+            description = "Write an HTML page for each run into this directory: a timeline with the commands, faults,"
+                    + " leaders and jobs, and the programs' output.")
+    private @Nullable Path reportDirectory;
+
     @Option(names = "--echo", description = "Print each command with its result on standard error, while it runs.")
     private boolean echo;
 
@@ -99,6 +110,10 @@ final class TestCommand extends NestingCommand {
         if (junit != null && (TestFiles.isScript(junit) || Files.isDirectory(junit))) {
             throw Failure.usage("--junit " + junit
                     + " names the file for the report, such as report.xml; it cannot be a script or a directory");
+        }
+        if (reportDirectory != null && (TestFiles.isScript(reportDirectory) || Files.isRegularFile(reportDirectory))) {
+            throw Failure.usage("--report " + reportDirectory
+                    + " names the directory for the reports, such as reports; it cannot be a script or another file");
         }
         if (isCheck()) {
             return ExitCode.APPLIED;
@@ -127,6 +142,7 @@ final class TestCommand extends NestingCommand {
     private ExitCode runAll(List<Path> scripts, Invocation shell) throws IOException {
         List<TestRun> runs = new ArrayList<>();
         Optional<JunitReport> report = Optional.ofNullable(junit).map(JunitReport::new);
+        Optional<ReportFiles> pages = Optional.ofNullable(reportDirectory).map(path -> new ReportFiles(path, scripts));
         for (Path script : scripts) {
             for (int repetition = 1; repetition <= repeat; repetition++) {
                 int shown = repeat == 1 ? 0 : repetition;
@@ -135,10 +151,11 @@ final class TestCommand extends NestingCommand {
                 if (report.isPresent()) {
                     report.get().update(runs);
                 }
-                TestRun run = run(script, shown, shell);
+                TestRun run = pages.isPresent()
+                        ? runWithReport(script, shown, pages.get(), shell)
+                        : run(script, shown, Optional.empty(), shell);
                 boolean interrupted = Thread.interrupted() || run.code() == ExitCode.INTERRUPTED.code();
                 runs.set(runs.size() - 1, run);
-                tell(run, shell);
                 if (interrupted) {
                     summarise(runs, shell);
                     throw Failure.interrupted();
@@ -148,24 +165,37 @@ final class TestCommand extends NestingCommand {
         return summarise(runs, shell);
     }
 
-    private TestRun run(Path script, int repetition, Invocation shell) {
+    private TestRun runWithReport(Path script, int repetition, ReportFiles pages, Invocation shell) throws IOException {
+        Path file = pages.begin(TestRun.unfinished(script, repetition));
+        Recorder recorder = Recorder.fromNow(shell.environment().variables());
+        TestRun run = run(script, repetition, Optional.of(recorder), shell);
+        pages.write(file, run, recorder);
+        tell(List.of("    report: " + file), shell);
+        return run;
+    }
+
+    /** Runs a script, and prints its result. */
+    private TestRun run(Path script, int repetition, Optional<Recorder> recorder, Invocation shell) {
         boolean live = echo || root().echoes();
         CapturedOutput transcript = new CapturedOutput(TRANSCRIPT_BYTES);
-        PrintStream out = live ? transcript.streamAlsoTo(shell.environment().err()) : transcript.stream();
+        PrintStream shown = live ? transcript.streamAlsoTo(shell.environment().err()) : transcript.stream();
+        PrintStream out = recorder.isPresent() ? RecordedShell.output(recorder.get(), shown) : shown;
         Optional<StatusLine> status = live ? Optional.empty() : shell.statusLine();
         status.ifPresent(line -> line.show("running " + script));
         ChaosSeeds seeds = new ChaosSeeds(seed == null ? OptionalLong.empty() : OptionalLong.of(seed));
         long startNanos = System.nanoTime();
         int code;
         try {
-            code = root().runInNewShell(script, Mode.CHECK, out, seeds);
-            code = code == 0 ? root().runInNewShell(script, Mode.TEST, out, seeds) : code;
+            code = root().runInNewShell(script, Mode.CHECK, out, seeds, Optional.empty());
+            code = code == 0 ? root().runInNewShell(script, Mode.TEST, out, seeds, recorder) : code;
         } finally {
             status.ifPresent(StatusLine::close);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-        return new TestRun(
+        TestRun run = new TestRun(
                 script, repetition, code, took, code == 0 ? List.of() : lastLines(transcript), seeds.firstUsed());
+        tell(run, shell);
+        return run;
     }
 
     private static List<String> lastLines(CapturedOutput transcript) {
@@ -176,10 +206,14 @@ final class TestCommand extends NestingCommand {
         return shown;
     }
 
-    /** Data comes at the end, so a person who waits for it gets these lines on standard error. */
     private static void tell(TestRun run, Invocation shell) {
         List<String> lines = new ArrayList<>(List.of(run.line()));
         run.details().forEach(line -> lines.add(("    " + line.replace("\t", "  ")).stripTrailing()));
+        tell(lines, shell);
+    }
+
+    /** Data comes at the end, so a person who waits for it gets these lines on standard error. */
+    private static void tell(List<String> lines, Invocation shell) {
         for (String line : lines) {
             if (shell.output().format().isData()) {
                 new ErrorLines(shell.environment().err()).remark(line);

@@ -148,6 +148,46 @@ class TestCommandTest {
     }
 
     @Test
+    void eachRunHasItsOwnPage() throws IOException {
+        String first = script("one/a.ftq", "echo first");
+        String second = script("two/a.ftq", "source " + script("part.txt", "echo second"), "expect 2 -- echo 3");
+        String mistaken = script("b.ftq", "queue psuh jobs");
+        Path pages = directory.resolve("new/pages");
+
+        assertThat(world.run("test", first, second, first, mistaken, "--repeat", "2", "--report", pages.toString()))
+                .isEqualTo(1);
+
+        assertThat(pages.toFile().list())
+                .containsExactlyInAnyOrder(
+                        "one-a.1.html",
+                        "one-a.2.html",
+                        "two-a.1.html",
+                        "two-a.2.html",
+                        "one-a-2.1.html",
+                        "one-a-2.2.html",
+                        "b.1.html",
+                        "b.2.html");
+        assertThat(output()).containsSequence("PASS  one/a.ftq #2", "    report: new/pages/one-a.2.html");
+        assertThat(pages.resolve("one-a.2.html")).content().contains(">Passed<", "s: echo first\"");
+        assertThat(pages.resolve("two-a.1.html"))
+                .content()
+                .contains(">Failed<", "line 2: wrong output: echo 3</p><pre>expected:", "s: echo second\"")
+                .doesNotContain("s: source ");
+        assertThat(pages.resolve("b.1.html")).content().contains(">Failed<", "psuh");
+    }
+
+    @Test
+    void aDirectoryForPagesThatCannotBeWrittenFailsBeforeTheScriptRuns() throws IOException {
+        String first = script("a.ftq", "echo ran");
+
+        assertThat(world.run("test", "--report", first, script("b.ftq", "echo b")))
+                .isEqualTo(2);
+        assertThat(world.run("test", first, "--echo", "--report", first + "/pages"))
+                .isEqualTo(7);
+        assertThat(world.err()).contains("names the directory for the reports").doesNotContain("echo ran");
+    }
+
+    @Test
     void aScriptThatTestsItselfEnds() throws IOException {
         assertThat(world.run("test", script("a.ftq", "test " + directory))).isEqualTo(1);
         assertThat(world.out()).contains("cannot include itself");

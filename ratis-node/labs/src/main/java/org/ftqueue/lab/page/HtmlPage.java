@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -17,6 +18,7 @@ public final class HtmlPage {
     public static final String FILE = "report.html";
 
     private static final String WEBJARS = "/META-INF/resources/webjars/";
+    private static final String ONLY_STYLE = "default-src 'none'; style-src 'unsafe-inline'";
     private static final int COLOURS = 6;
 
     private final Html html = new Html();
@@ -25,18 +27,44 @@ public final class HtmlPage {
 
     public static String of(Report report) {
         HtmlPage page = new HtmlPage();
-        page.head(report);
+        page.head(report.title(), "", false);
         page.body(report);
-        return "<!DOCTYPE html>\n" + page.html + "\n";
+        return page.text();
     }
 
-    private void head(Report report) {
+    /**
+     * Returns a page in the same style whose content the caller writes. The browser is told to run no script in it, and to load nothing.
+     *
+     * @param styleSheet the name of a resource beside {@code owner}, with further rules
+     */
+    public static String withoutScript(String title, Class<?> owner, String styleSheet, Consumer<Html> content) {
+        HtmlPage page = new HtmlPage();
+        page.head(title, resource(owner, styleSheet), true);
+        page.html.open("body").open("main").line();
+        content.accept(page.html);
+        page.html.close().close().close();
+        return page.text();
+    }
+
+    private String text() {
+        return "<!DOCTYPE html>\n" + html + "\n";
+    }
+
+    private void head(String title, String moreStyle, boolean forbidScripts) {
         html.open("html", "lang", "en").open("head").line();
         html.empty("meta", "charset", "utf-8").line();
         html.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1")
                 .line();
-        html.element("title", report.title()).line();
-        html.open("style").markup(resource("report.css")).close().close().line();
+        if (forbidScripts) {
+            html.empty("meta", "http-equiv", "Content-Security-Policy", "content", ONLY_STYLE)
+                    .line();
+        }
+        html.element("title", title).line();
+        html.open("style")
+                .markup(resource("report.css") + moreStyle)
+                .close()
+                .close()
+                .line();
     }
 
     private void body(Report report) {
@@ -129,7 +157,7 @@ public final class HtmlPage {
     /** The version is in the path of a web jar; it says which one it is. */
     private static String chartLibrary() {
         Properties made = new Properties();
-        try (InputStream in = open("/META-INF/maven/org.webjars.npm/chart.js/pom.properties")) {
+        try (InputStream in = open(HtmlPage.class, "/META-INF/maven/org.webjars.npm/chart.js/pom.properties")) {
             made.load(in);
         } catch (IOException e) {
             throw new UncheckedIOException("the chart library is not to be read", e);
@@ -139,15 +167,19 @@ public final class HtmlPage {
     }
 
     private static String resource(String name) {
-        try (InputStream in = open(name)) {
+        return resource(HtmlPage.class, name);
+    }
+
+    private static String resource(Class<?> owner, String name) {
+        try (InputStream in = open(owner, name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(name + " is not to be read", e);
         }
     }
 
-    private static InputStream open(String name) {
-        InputStream in = HtmlPage.class.getResourceAsStream(name);
+    private static InputStream open(Class<?> owner, String name) {
+        InputStream in = owner.getResourceAsStream(name);
         if (in == null) {
             throw new IllegalStateException("this build is incomplete: " + name + " is missing");
         }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.ftqueue.shell.render.Redaction;
 
 /** A zip file that only its owner can read. It is there whole or not at all. */
 final class Archive {

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.support;
+package org.ftqueue.shell.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

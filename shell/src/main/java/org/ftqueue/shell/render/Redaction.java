@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.support;
+package org.ftqueue.shell.render;
 
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -6,9 +6,10 @@ import java.util.regex.Pattern;
 import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.tls.AccessKey;
 
-/** Takes secrets out of text. Everything that goes into an archive passes here; rather too much is taken than too little. */
-final class Redaction {
-    static final String TAKEN = "[redacted]";
+/** Takes secrets out of text. Everything in a support archive or a test report passes here; rather too much is taken than too little. */
+public final class Redaction {
+    /** Stands in place of a secret. */
+    public static final String TAKEN = "[redacted]";
 
     /** Repetitions are bounded, so that a line of megabytes takes no longer than many short ones. */
     private static final String NAME =
@@ -47,7 +48,8 @@ final class Redaction {
 
     private Redaction() {}
 
-    static String of(String text) {
+    /** Returns the text without its secrets. */
+    public static String of(String text) {
         String left = text;
         for (Pattern pattern : ALL) {
             left = pattern.matcher(left).replaceAll(match -> replaced(match).replace("$", "\\$"));
