@@ -22,6 +22,7 @@ class ChaosCommandTest {
             2 | --for 999ms: chaos runs for 1s to 1d            | chaos --for 999ms        | true
             2 | --for 25h: chaos runs for 1s to 1d              | chaos --for 25h          | true
             2 | --for                                           | chaos                    | true
+            2 | is on or off, not 'yes'                         | app restart-failed yes   | true
             7 | no cluster is chosen                            | chaos --for 1s           | false
             2 | only on a local cluster, and commands go to 127 | chaos --for 1s --connect 127.0.0.1:1 | false
             7 | there is no cluster in                          | chaos --for 1s --dir DIR | false
