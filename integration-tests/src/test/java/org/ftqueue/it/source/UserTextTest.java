@@ -62,7 +62,7 @@ class UserTextTest {
             "edge/http/ConsoleToken",
             "edge/sqs/JsonEncoding",
             "edge/sqs/json/PushBody",
-            "internal/env/LinkFaultsFile",
+            "internal/env/FollowedFile",
             "env/SocketTable",
             "env/UserIds",
             "lab/causal/log/PeerLogs",

@@ -113,7 +113,7 @@ class LocalUsersTest {
 
     @Test
     void oneReadingServesAllWhoWaitAndNoMoreThanTheLimitWait() {
-        IntStream.rangeClosed(1, SocketOwners.MAX_WAITING).forEach(port -> list(port, 1000, 1));
+        IntStream.rangeClosed(1, SocketOwners.MAX_WAITING).forEach(port -> list(port, 1000, true));
         List<CompletableFuture<Optional<UserRefusal>>> verdicts = IntStream.rangeClosed(1, SocketOwners.MAX_WAITING)
                 .mapToObj(port -> users.check(PORT, caller(port)))
                 .toList();
