@@ -120,7 +120,7 @@ public final class IsolatedCallers {
     private void add(Channel connection) {
         if (connection.remoteAddress() instanceof InetSocketAddress remote
                 && connection.localAddress() instanceof InetSocketAddress local) {
-            Caller caller = new Caller(new Ends(remote, local));
+            Caller caller = new Caller(new Ends(/* local= */ remote, /* remote= */ local));
             connection.pipeline().addFirst(new Gate(caller));
             callers.add(caller);
             if (!programs.isEmpty()) {
