@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The commands that a Markdown file tells its readers to type. An {@code sh} block has only commands. A {@code console} block has
- * commands after {@code $}, lines for the prompt after {@code ftq>}, and their output. A {@code text} block that begins with
- * {@code # NAME.ftq} is a file to save.
+ * commands after {@code $}, lines for the prompt after {@code ftq>}, and their output. In that output, {@code …} stands for any
+ * text, and a command may fail if the next line is an error of {@code ftq}. A {@code text} block that begins with {@code # NAME.ftq} is a
+ * file to save.
  */
 record ReadmeCommands(List<Block> blocks) {
     private static final Pattern OPEN = Pattern.compile("\\s*```(sh|console|text)\\s*");
@@ -18,6 +21,12 @@ record ReadmeCommands(List<Block> blocks) {
     private static final String PROMPT = "ftq> ";
     private static final Pattern CLOSE = Pattern.compile("\\s*```\\s*");
     private static final Pattern WHOLE_BUILD = Pattern.compile("^\\s*mvn\\b.*\\bverify\\b.*");
+    private static final Pattern BUILD = Pattern.compile("^\\s*mvn -q -DskipTests package\\b.*");
+    private static final String ERROR = "ftq: ";
+
+    /** A pipe's errors name their line, and those of a prompt do not. */
+    private static final Pattern PLACE = Pattern.compile("^ftq: standard input, line \\d+(, command \\d+)?: ");
+
     private static final String NOT_RUN = "# not run by the test: ";
 
     /**
@@ -36,22 +45,33 @@ record ReadmeCommands(List<Block> blocks) {
                     .anyMatch(command -> WHOLE_BUILD.matcher(command).matches());
         }
 
-        /** A script of everything but what runs all tests. */
+        /** A script of everything but what builds, or runs all tests. */
         String script() {
             return commands.stream()
                     .filter(command -> !WHOLE_BUILD.matcher(command).matches())
+                    .filter(command -> !BUILD.matcher(command).matches())
                     .reduce("", (script, command) -> script + command + "\n");
         }
 
-        /** Returns whether these printed lines include the output that the block shows. */
-        boolean isShownBy(List<String> printed) {
+        /** Returns the first line of the block's output that these printed lines lack; empty if they have all, in that order. */
+        Optional<String> missingFrom(List<String> printed) {
             int found = 0;
             for (String line : printed) {
-                if (found < output.size() && line.stripTrailing().equals(output.get(found))) {
+                if (found < output.size() && shows(output.get(found), PLACE.matcher(line).replaceFirst(ERROR))) {
                     found++;
                 }
             }
-            return found == output.size();
+            return output.stream().skip(found).findFirst();
+        }
+
+        /** The width of a table's column depends on its cells, so blanks and the dashes of a rule are not counted. */
+        private static boolean shows(String shown, String printed) {
+            String pattern = Stream.of(narrow(shown).split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+            return narrow(printed).matches(pattern);
+        }
+
+        private static String narrow(String line) {
+            return line.strip().replaceAll("\\s+", " ").replaceAll("-{3,}", "---");
         }
 
         boolean isEmpty() {
@@ -95,11 +115,14 @@ record ReadmeCommands(List<Block> blocks) {
         List<String> commands = new ArrayList<>();
         List<String> typed = new ArrayList<>();
         List<String> output = new ArrayList<>();
-        for (String line : lines) {
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            boolean mayFail = i + 1 < lines.size() && lines.get(i + 1).startsWith(ERROR);
             if (line.startsWith(COMMAND)) {
-                commands.add(line.substring(COMMAND.length()));
+                String command = line.substring(COMMAND.length());
+                commands.add(mayFail ? "set +e\n" + command + "\nset -e" : command);
             } else if (line.startsWith(PROMPT)) {
-                typed.add(line.substring(PROMPT.length()));
+                typed.add((mayFail ? "-" : "") + line.substring(PROMPT.length()));
             } else {
                 output.add(line);
             }

@@ -61,8 +61,33 @@ class ReadmeCommandsTest {
                 .containsExactly(
                         "ftq -o table <<'END'\necho a\necho b\nEND\n",
                         "cat > one.ftq <<'END'\n# one.ftq\necho c\nEND\n");
-        assertThat(blocks.get(0).isShownBy(List.of("a", "a warning", "b"))).isTrue();
-        assertThat(blocks.get(0).isShownBy(List.of("b", "a"))).isFalse();
+        assertThat(blocks.get(0).missingFrom(List.of("a", "a warning", "b"))).isEmpty();
+        assertThat(blocks.get(0).missingFrom(List.of("b", "a"))).contains("b");
+    }
+
+    @Test
+    void aShownErrorMustComeAndAnEllipsisStandsForAnyText() {
+        ReadmeCommands.Block block = ReadmeCommands.in("""
+                ```console
+                $ mvn -q -DskipTests package
+                $ ftq nonsense
+                ftq: no command
+                $ ftq
+                ftq> queue pop jobs
+                ftq: … is empty
+                ftq> local kill leader
+                 id | pid
+                ----+-----
+                 n… |   …
+                ```
+                """).blocks().get(0);
+
+        assertThat(block.script())
+                .isEqualTo("set +e\nftq nonsense\nset -e\nftq -o table <<'END'\n-queue pop jobs\nlocal kill leader\nEND\n");
+        assertThat(block.missingFrom(List.of(
+                        "ftq: no command", "ftq: standard input, line 1: jobs is empty", " id |   pid", "----+-------", " n2 | 12345")))
+                .isEmpty();
+        assertThat(block.missingFrom(List.of("ftq: no command", "ftq: jobs is full"))).contains("ftq: … is empty");
     }
 
     @Test

@@ -85,10 +85,9 @@ class ReadmeIT {
                 "%4d s, line %d of %s%n",
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun), block.line(), page);
         if (ended && bash.exitValue() == 0) {
-            return block.isShownBy(Files.readAllLines(output))
-                    ? Optional.empty()
-                    : Optional.of("line " + block.line() + " of " + page + " shows other output than this:\n"
-                            + Files.readString(output));
+            String printed = Files.readString(output);
+            return block.missingFrom(printed.lines().toList())
+                    .map(shown -> "the block in line " + block.line() + " of " + page + " shows '" + shown + "', but has printed:\n" + printed);
         }
         bash.destroyForcibly();
         return Optional.of("the commands from line " + block.line() + " of " + page
