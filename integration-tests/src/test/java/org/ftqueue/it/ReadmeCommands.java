@@ -57,7 +57,8 @@ record ReadmeCommands(List<Block> blocks) {
         Optional<String> missingFrom(List<String> printed) {
             int found = 0;
             for (String line : printed) {
-                if (found < output.size() && shows(output.get(found), PLACE.matcher(line).replaceFirst(ERROR))) {
+                if (found < output.size()
+                        && shows(output.get(found), PLACE.matcher(line).replaceFirst(ERROR))) {
                     found++;
                 }
             }
@@ -66,7 +67,8 @@ record ReadmeCommands(List<Block> blocks) {
 
         /** The width of a table's column depends on its cells, so blanks and the dashes of a rule are not counted. */
         private static boolean shows(String shown, String printed) {
-            String pattern = Stream.of(narrow(shown).split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+            String pattern =
+                    Stream.of(narrow(shown).split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
             return narrow(printed).matches(pattern);
         }
 

@@ -83,11 +83,17 @@ class ReadmeCommandsTest {
                 """).blocks().get(0);
 
         assertThat(block.script())
-                .isEqualTo("set +e\nftq nonsense\nset -e\nftq -o table <<'END'\n-queue pop jobs\nlocal kill leader\nEND\n");
+                .isEqualTo(
+                        "set +e\nftq nonsense\nset -e\nftq -o table <<'END'\n-queue pop jobs\nlocal kill leader\nEND\n");
         assertThat(block.missingFrom(List.of(
-                        "ftq: no command", "ftq: standard input, line 1: jobs is empty", " id |   pid", "----+-------", " n2 | 12345")))
+                        "ftq: no command",
+                        "ftq: standard input, line 1: jobs is empty",
+                        " id |   pid",
+                        "----+-------",
+                        " n2 | 12345")))
                 .isEmpty();
-        assertThat(block.missingFrom(List.of("ftq: no command", "ftq: jobs is full"))).contains("ftq: … is empty");
+        assertThat(block.missingFrom(List.of("ftq: no command", "ftq: jobs is full")))
+                .contains("ftq: … is empty");
     }
 
     @Test

@@ -87,7 +87,8 @@ class ReadmeIT {
         if (ended && bash.exitValue() == 0) {
             String printed = Files.readString(output);
             return block.missingFrom(printed.lines().toList())
-                    .map(shown -> "the block in line " + block.line() + " of " + page + " shows '" + shown + "', but has printed:\n" + printed);
+                    .map(shown -> "the block in line " + block.line() + " of " + page + " shows '" + shown
+                            + "', but has printed:\n" + printed);
         }
         bash.destroyForcibly();
         return Optional.of("the commands from line " + block.line() + " of " + page

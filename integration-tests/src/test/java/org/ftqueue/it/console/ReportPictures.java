@@ -41,7 +41,11 @@ public final class ReportPictures {
             run(home);
             try (Browser browser = new Browser("")) {
                 draw(browser, home.resolve("shop.html"), ".key", Path.of(args[0], "jobs/test-report.png"));
-                draw(browser, home.resolve("leader-cut-off.html"), ".logs", Path.of(args[0], "labs/leader-cut-off.png"));
+                draw(
+                        browser,
+                        home.resolve("leader-cut-off.html"),
+                        ".logs",
+                        Path.of(args[0], "labs/leader-cut-off.png"));
             }
         } finally {
             FileTree.delete(home);
@@ -50,11 +54,16 @@ public final class ReportPictures {
 
     private static void run(Path home) throws IOException {
         Path scripts = Distribution.ofSystemProperty().home().resolve("conf/scripts");
-        for (String file : List.of("apps/python/naive.py", "apps/count.py", "apps/with-clients.sh", "faults/leader-cut-off.ftq")) {
+        for (String file :
+                List.of("apps/python/naive.py", "apps/count.py", "apps/with-clients.sh", "faults/leader-cut-off.ftq")) {
             Files.copy(scripts.resolve(file), home.resolve(Path.of(file).getFileName()));
         }
         Files.writeString(home.resolve("shop.ftq"), SHOP);
-        Files.write(home.resolve("orders.txt"), IntStream.rangeClosed(1, ORDERS).mapToObj(number -> "order-" + number).toList());
+        Files.write(
+                home.resolve("orders.txt"),
+                IntStream.rangeClosed(1, ORDERS)
+                        .mapToObj(number -> "order-" + number)
+                        .toList());
         FtqCommand ftq = FtqCommand.in(UserEnvironment.at(home)).with("TMPDIR", home.toString());
         require("actual:   \"301\"", ftq.shell("cd; ftq test shop.ftq --report ."));
         require("1 passed", ftq.shell("cd; ftq test leader-cut-off.ftq --report ."));

@@ -103,13 +103,16 @@ public final class Recorder implements Fault.Listener, ProgramListener {
 
     @Override
     public synchronized void began(Fault fault) {
+        if (fault.kind() == Fault.Kind.DOWN && fault.subjects().stream().allMatch(down::isOpen)) {
+            // The restart of a dead process is no further fault.
+            return;
+        }
         event(Line.Kind.FAULT, fault.text());
         for (String subject : fault.subjects()) {
             switch (fault.kind()) {
                 case DOWN -> {
                     roles.end(subject, now());
                     paused.end(subject, now());
-                    // The restart of a dead node begins no new outage.
                     if (!down.isOpen(subject)) {
                         down.begin(subject, Span.Kind.DOWN, fault.text(), now());
                     }

@@ -39,7 +39,7 @@ final class Timeline {
     private static final int MAX_FAULT_LINES = 30;
 
     /** With more faults, only the end of a bar shows a repair. */
-    private static final int MAX_LABELLED_REPAIRS = 8;
+    private static final int MAX_LABELLED_REPAIRS = 4;
 
     private static final int MAX_FAULT_ROWS = 3;
     private static final double PERCENT_OF_A_LABEL = 14;

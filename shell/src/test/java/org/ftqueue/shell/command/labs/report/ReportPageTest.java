@@ -124,6 +124,17 @@ class ReportPageTest {
     }
 
     @Test
+    void theRestartOfADeadNodeIsOnlyARepair() {
+        recorder.began(Fault.of(Fault.Kind.DOWN, "kill", "n1"));
+        nowMillis = 2_000;
+        recorder.began(Fault.of(Fault.Kind.DOWN, "restart", "n1"));
+        recorder.repaired(Fault.Kind.DOWN, List.of("n1"));
+        nowMillis = 3_000;
+
+        assertThat(page()).contains("0.00–2.00 s: kill n1", "n1 runs again").doesNotContain("restart n1");
+    }
+
+    @Test
     void aProgramThatFailsAndIsRestartedShows() {
         recorder.started("worker", 1);
         nowMillis = 1_000;
