@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         description = {
             "Apply random faults to a local cluster and its programs, and then repair them all.",
             "Kills, pauses and isolates the nodes, and the programs of 'app start'. A majority of the nodes is",
-            "left alone for at least 80%% of the time. On a sequencer group, it drops and delays datagrams,",
+            "left alone for at least 4/5 of the time. On a sequencer group, it drops and delays datagrams,",
             "and pauses members. It also repairs its faults after Ctrl-C or a failure.",
             "Prints its seed, and its commands as lines of a script. The same seed gives the same lines."
         },

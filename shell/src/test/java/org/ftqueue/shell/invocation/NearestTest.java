@@ -29,7 +29,7 @@ class NearestTest {
                 "clsuter  | 'cluster'",
                 "list     | 'queue list' or 'chat list'",
                 "push     | 'queue push' or 'qPush'",
-                "restart  | 'local restart'",
+                "restart  | 'local restart' or 'app restart'",
                 "que      | 'queue'",
                 "backups  | 'backup'",
                 "dequeue  | 'queue pop'",
