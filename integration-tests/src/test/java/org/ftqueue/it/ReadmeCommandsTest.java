@@ -74,7 +74,7 @@ class ReadmeCommandsTest {
                 ftq: no command
                 $ ftq
                 ftq> queue pop jobs
-                ftq: … is empty
+                ftq: jobs is … empty
                 ftq> local kill leader
                  id | pid
                 ----+-----
@@ -87,13 +87,13 @@ class ReadmeCommandsTest {
                         "set +e\nftq nonsense\nset -e\nftq -o table <<'END'\n-queue pop jobs\nlocal kill leader\nEND\n");
         assertThat(block.missingFrom(List.of(
                         "ftq: no command",
-                        "ftq: standard input, line 1: jobs is empty",
+                        "ftq: standard input, line 1: jobs is still empty",
                         " id |   pid",
                         "----+-------",
                         " n2 | 12345")))
                 .isEmpty();
         assertThat(block.missingFrom(List.of("ftq: no command", "ftq: jobs is full")))
-                .contains("ftq: … is empty");
+                .contains("ftq: jobs is … empty");
     }
 
     @Test

@@ -56,7 +56,7 @@ public final class NodeWatch implements AutoCloseable {
             Link used = link == null || link.down ? new Link() : link;
             link = used;
             EventThread.Timer timer = thread.schedule(timeout.toMillis(), () -> used.drop(node + " does not answer"));
-            answer.whenComplete((answered, failure) -> timer.cancel());
+            var unused = answer.whenComplete((answered, failure) -> timer.cancel());
             used.ask(answer);
         });
         return answer;
