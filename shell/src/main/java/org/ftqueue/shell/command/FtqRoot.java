@@ -19,6 +19,8 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.environment.StandardOutput;
+import org.ftqueue.shell.environment.Trait;
+import org.ftqueue.shell.invocation.ChaosSeeds;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.DashAsFile;
 import org.ftqueue.shell.invocation.FailureReport;
@@ -28,6 +30,8 @@ import org.ftqueue.shell.invocation.Invocation.InputUse;
 import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.ShellState;
+import org.ftqueue.shell.recording.RecordedShell;
+import org.ftqueue.shell.recording.Recorder;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.repl.BatchReader;
 import org.ftqueue.shell.repl.LineRunner;
@@ -129,7 +133,9 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     private boolean readsOnly;
     private boolean jsonErrors;
     private int nesting;
+    private String thrownLast = "";
     private ScriptContext context = ScriptContext.NONE;
+    private Optional<RecordedShell> recorded = Optional.empty();
     private Map<String, String> variablesOfLine = Map.of();
 
     private FtqRoot(
@@ -184,19 +190,25 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
      * Runs or checks a script as a new process would, with the options of the current command. Returns its exit code.
      *
      * @param transcript gets all output and errors, and in a test each line of the script
+     * @param recorder gets what happens in the shell; empty without a report
      */
-    int runInNewShell(Path script, BatchReader.Mode mode, PrintStream transcript) {
+    int runInNewShell(
+            Path script, BatchReader.Mode mode, PrintStream transcript, ChaosSeeds seeds, Optional<Recorder> recorder) {
         Environment world = environment.ofNewShell(transcript);
         environment.state().temporary().ifPresent(world.state()::useTemporary);
-        FtqRoot shell = new FtqRoot(world, new Clients(), new ShellState(world), InputUse.SCRIPT, Optional.empty());
+        ShellState ofShell = new ShellState(world, seeds);
+        FtqRoot shell = new FtqRoot(world, new Clients(), ofShell, InputUse.SCRIPT, Optional.empty());
         shell.options = invocation().options().forNewShell();
         shell.current = new FailureReport(transcript, List.of());
         ScriptContext ofScript = new ScriptContext(false, mode == BatchReader.Mode.TEST, mode, context.files());
+        shell.recorded = recorder.map(each -> new RecordedShell(each, shell.invocation()));
         return shell.runAndEnd(root -> {
             try {
                 return ofScript.runFile(root, script, 1);
             } catch (IOException | RuntimeException unreadable) {
                 return root.failed(unreadable, root.current);
+            } finally {
+                root.recorded.ifPresent(RecordedShell::close);
             }
         });
     }
@@ -224,7 +236,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         FtqRoot inner = inside(invocation().in(world), use);
         inner.context = ofScript;
         inner.timing = timing;
-        return inner::runLine;
+        inner.recorded = recorded;
+        return recorded.isPresent() ? recorded.get().recording(inner::runLine) : inner::runLine;
     }
 
     /**
@@ -286,7 +299,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         tree.growFor(arguments);
         boolean timed = timing;
         long startNanos = System.nanoTime();
-        int code = parseAndRun(arguments, report);
+        thrownLast = "";
+        int code = withFailedPrograms(parseAndRun(arguments, report), report);
         if (CONNECTION_FAILURES.contains(code)) {
             clients.clusters().forget();
         } else if (code != ExitCode.INTERRUPTED.code()) {
@@ -298,6 +312,19 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             environment.err().flush();
         }
         return code;
+    }
+
+    /** Reports the programs that have failed during a line of a script or prompt. In a script, that fails the line. */
+    private int withFailedPrograms(int code, FailureReport report) {
+        if (nesting > 0 || outer.isEmpty()) {
+            return code;
+        }
+        List<String> failures = state.programs().takeFailures();
+        String remedy = inputUse.isScript() ? "" : "; 'app logs NAME' shows its output";
+        failures.stream()
+                .filter(failure -> !failure.equals(thrownLast))
+                .forEach(failure -> report.tell(ExitCode.REJECTED, failure + remedy, List.of()));
+        return code == 0 && !failures.isEmpty() && inputUse.isScript() ? ExitCode.REJECTED.code() : code;
     }
 
     private int parseAndRun(List<String> arguments, FailureReport report) {
@@ -327,6 +354,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         Object command = last.commandSpec().userObject();
         if (readsOnly
                 && command instanceof ShellCommand
+                && !(command instanceof Trait.Repeatable)
                 && !(command instanceof ReadingCommand reading && reading.onlyReads())) {
             return failed(
                     Failure.usage("--within repeats only commands that change nothing, and this '"
@@ -368,6 +396,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     }
 
     private int failed(Exception thrown, FailureReport report) {
+        thrownLast = String.valueOf(thrown.getMessage());
         boolean askAgain =
                 thrown instanceof Failure failure && failure.request().isPresent();
         return report.ofExecution(thrown, askAgain ? options.anywhere(environment) : options);
@@ -396,6 +425,11 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
         outer.ifPresent(options::inherit);
         Environment world = variablesOfLine.isEmpty() ? environment : environment.withVariables(variablesOfLine);
         return new Invocation(world, clients, state, options, outer, inputUse, current);
+    }
+
+    @Override
+    public Optional<Path> script() {
+        return context.files().stream().reduce((outerFile, inner) -> inner);
     }
 
     @Override

@@ -3,10 +3,13 @@ package org.ftqueue.shell.invocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.shell.app.Programs;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -19,23 +22,26 @@ import org.ftqueue.shell.render.ErrorLines;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands of one script or prompt share, and what ends with it, also at a signal: the temporary cluster, the load, and the
- * node of the last fault. A script that {@code source} includes is part of the shell. Thread-safe.
+ * What the commands of one script or prompt share, and what ends with it, also at a signal: the temporary cluster, the load, the
+ * programs, and the node of the last fault. A script that {@code source} includes is part of the shell. Thread-safe.
  */
 public final class ShellState {
     /** How long a signal lets the interrupted command report, before the cluster is removed under it. */
     private static final Duration TIME_TO_END = Duration.ofSeconds(3);
 
     private final Environment environment;
+    private final ChaosSeeds seeds;
     private final Thread owner = Thread.currentThread();
     private final Thread hook = new Thread(this::onSignal, "end-of-shell");
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final ShellPrograms programs;
     private volatile boolean signalled;
     private boolean hooked;
     private @Nullable TemporaryDirectory temporary;
     private @Nullable Load load;
     private boolean loadOfPrompt;
     private @Nullable Victim last;
+    private Fault.@Nullable Listener faults;
 
     /**
      * A node, member or data centre that was killed, paused or isolated.
@@ -46,11 +52,40 @@ public final class ShellState {
 
     /** Creates the state of the shell that the calling thread runs, and ends with {@link #end}. */
     public ShellState(Environment environment) {
+        this(environment, new ChaosSeeds(OptionalLong.empty()));
+    }
+
+    /** Does the same for a test, whose runner chooses and reports the seeds. */
+    public ShellState(Environment environment, ChaosSeeds seeds) {
         this.environment = environment;
+        this.seeds = seeds;
+        this.programs = new ShellPrograms(this, environment);
+    }
+
+    /** Returns the seeds of this shell's {@code chaos} commands. */
+    public ChaosSeeds seeds() {
+        return seeds;
+    }
+
+    /** Returns the programs that {@code app start} has started. */
+    public Programs programs() {
+        return programs.programs();
     }
 
     /**
-     * Creates the directory of a temporary cluster, to which all later commands go. An earlier temporary cluster is removed.
+     * Returns the working directory of this shell's programs. Call it before each start: from then on, they end with the shell.
+     *
+     * @param parent where temporary files belong
+     * @param atPrompt whether a person starts the program, whose failure then does not change the shell's exit code
+     */
+    public synchronized Path programDirectory(Path parent, boolean atPrompt) throws IOException, InterruptedException {
+        endAtSignal();
+        return programs.directory(parent, atPrompt);
+    }
+
+    /**
+     * Creates the directory of a temporary cluster, to which all later commands go. An earlier temporary cluster is removed, with
+     * the programs and their files.
      *
      * @param parent where temporary files belong
      */
@@ -61,6 +96,7 @@ public final class ShellState {
         temporary = TemporaryDirectory.create(parent, "temporary");
         environment.state().useTemporary(temporary.root());
         if (earlier != null) {
+            programs.reset();
             earlier.remove(false);
         }
         return temporary.root();
@@ -97,10 +133,25 @@ public final class ShellState {
         load = null;
     }
 
-    /** Tells the load, if there is one, that a fault such as {@code kill n2} is about to begin. */
-    public synchronized void beforeFault(String fault) {
+    /** Tells this listener of all later faults and repairs, in place of an earlier listener. */
+    public synchronized void tellFaults(Fault.Listener listener) {
+        faults = listener;
+    }
+
+    /** Tells the load and the listener that a fault is about to begin. */
+    public synchronized void beforeFault(Fault fault) {
         if (load != null) {
-            load.fault(fault);
+            load.fault(fault.text());
+        }
+        if (faults != null) {
+            faults.began(fault);
+        }
+    }
+
+    /** Tells the listener that these subjects no longer have a fault of this kind. */
+    public synchronized void repaired(Fault.Kind kind, List<String> subjects) {
+        if (faults != null) {
+            faults.repaired(kind, subjects);
         }
     }
 
@@ -157,7 +208,7 @@ public final class ShellState {
     }
 
     /**
-     * Stops the load and removes the temporary cluster. Blocks, and ignores interrupts.
+     * Stops the load and the programs, and removes the temporary cluster. Blocks, and ignores interrupts.
      *
      * @param code with which the commands have ended
      * @return the exit code of the shell
@@ -167,7 +218,7 @@ public final class ShellState {
             return code;
         }
         try {
-            return removeTemporary(stopLoad(signalled ? ExitCode.INTERRUPTED.code() : code));
+            return removeTemporary(programs.end(stopLoad(signalled ? ExitCode.INTERRUPTED.code() : code)));
         } finally {
             ended.countDown();
             ShutdownHook.remove(hook);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,11 @@ public abstract class LocalProcesses<I> {
         return noun + " " + id;
     }
 
+    /** Returns the {@link #name} of each. */
+    public final List<String> names(Collection<I> some) {
+        return some.stream().map(this::name).toList();
+    }
+
     /** Returns the arguments of {@code ftq} that run one of them. */
     protected abstract List<String> arguments(I id);
 
@@ -102,8 +108,7 @@ public abstract class LocalProcesses<I> {
     /** Does the same, with more arguments for each. */
     protected final Map<I, Process> startDead(List<I> ids, List<String> more, Environment environment)
             throws IOException {
-        try (FileChannel channel =
-                        FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try (FileChannel channel = FileChannel.open(lockFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock()) {
             if (lock == null) {
                 throw busy();
@@ -118,6 +123,11 @@ public abstract class LocalProcesses<I> {
             }
             return started;
         }
+    }
+
+    /** Returns the file that a command locks while it starts them, or changes their faults. */
+    final Path lockFile() {
+        return root.resolve("lock");
     }
 
     /** Returns the error for a start while another command starts some of them. */

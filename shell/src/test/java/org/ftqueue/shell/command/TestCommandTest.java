@@ -10,8 +10,12 @@ import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.ftqueue.shell.command.test.TestRun;
 import org.ftqueue.shell.environment.TestEnvironment;
+import org.ftqueue.shell.local.LocalDirectory;
+import org.ftqueue.shell.local.NewCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 
 /** {@code ftq test} on scripts that need no cluster. */
@@ -71,10 +75,27 @@ class TestCommandTest {
     @Test
     void aMistakeFailsBeforeAnyCommandRunsAndNoDashHidesOne() throws IOException {
         String parsed = script("a.ftq", "echo first", "-queue psuh jobs");
-        String later = script("b.ftq", "-queue size jobs", "-load check");
+        String later = script("b.ftq", "-expect 1 -- echo 2", "-load check");
 
         assertThat(world.run("test", parsed, later)).isEqualTo(1);
         assertThat(output()).doesNotContain("    first").contains("    ftq> -load check", "0 passed, 2 failed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queue size jobs", "local stop", "sequencer local stop", "causal local stop"})
+    void aScriptGetsNeitherTheCurrentClusterNorThatOfAVariable(String line) throws IOException {
+        Path usual = directory.resolve("state/ftqueue/local");
+        new NewCluster("local", 1).writeTo(LocalDirectory.create(usual));
+        assertThat(world.run("use", usual.toString())).isZero();
+        String script = script("a.ftq", "-" + line);
+
+        assertThat(world.run("test", script)).isEqualTo(1);
+        assertThat(world.out()).contains("a test does not use your current cluster");
+        assertThat(world.variable("FTQ_CONTEXT", "local").run("test", script)).isEqualTo(1);
+        assertThat(world.out()).contains("a test does not use your current cluster");
+        assertThat(world.run("test", script("b.ftq", "local link"), "--dir", usual.toString()))
+                .as(world.out())
+                .isZero();
     }
 
     @Test
@@ -124,6 +145,46 @@ class TestCommandTest {
         assertThat(world.run("test", "--junit", first, script("b.ftq", "echo b")))
                 .isEqualTo(2);
         assertThat(Path.of(first)).hasContent("echo a");
+    }
+
+    @Test
+    void eachRunHasItsOwnPage() throws IOException {
+        String first = script("one/a.ftq", "echo first");
+        String second = script("two/a.ftq", "source " + script("part.txt", "echo second"), "expect 2 -- echo 3");
+        String mistaken = script("b.ftq", "queue psuh jobs");
+        Path pages = directory.resolve("new/pages");
+
+        assertThat(world.run("test", first, second, first, mistaken, "--repeat", "2", "--report", pages.toString()))
+                .isEqualTo(1);
+
+        assertThat(pages.toFile().list())
+                .containsExactlyInAnyOrder(
+                        "one-a.1.html",
+                        "one-a.2.html",
+                        "two-a.1.html",
+                        "two-a.2.html",
+                        "one-a-2.1.html",
+                        "one-a-2.2.html",
+                        "b.1.html",
+                        "b.2.html");
+        assertThat(output()).containsSequence("PASS  one/a.ftq #2", "    report: new/pages/one-a.2.html");
+        assertThat(pages.resolve("one-a.2.html")).content().contains(">Passed<", "s: echo first\"");
+        assertThat(pages.resolve("two-a.1.html"))
+                .content()
+                .contains(">Failed<", "line 2: wrong output: echo 3</p><pre>expected:", "s: echo second\"")
+                .doesNotContain("s: source ");
+        assertThat(pages.resolve("b.1.html")).content().contains(">Failed<", "psuh");
+    }
+
+    @Test
+    void aDirectoryForPagesThatCannotBeWrittenFailsBeforeTheScriptRuns() throws IOException {
+        String first = script("a.ftq", "echo ran");
+
+        assertThat(world.run("test", "--report", first, script("b.ftq", "echo b")))
+                .isEqualTo(2);
+        assertThat(world.run("test", first, "--echo", "--report", first + "/pages"))
+                .isEqualTo(7);
+        assertThat(world.err()).contains("names the directory for the reports").doesNotContain("echo ran");
     }
 
     @Test

@@ -119,7 +119,7 @@ final class LocalLinkCommands {
             switch (wanted) {
                 case "cut" -> cluster.disturb(link, LinkFault.CUT, shell.state());
                 case "slow" -> slow(cluster, link, shell);
-                case "heal" -> cluster.heal(link::equals);
+                case "heal" -> cluster.heal(link::equals, shell.state());
                 default -> {
                     // It is shown in any case.
                 }
@@ -196,6 +196,7 @@ final class LocalLinkCommands {
             name = "heal",
             description = {
                 "Restore all links between nodes, or all links of one node.",
+                "Without a node, it also reconnects the programs of 'app isolate'.",
                 "Plain output has four columns, separated by tabs: from, to, state, delay."
             },
             footer = {"", "Examples:", "  ftq local heal", "  ftq local heal n1"})
@@ -212,7 +213,10 @@ final class LocalLinkCommands {
             ClusterTarget cluster = cluster(shell);
             Collection<NodeId> named = cluster.members(nodes, shell);
             Predicate<Link> meant = link -> named.isEmpty() || named.stream().anyMatch(link::joins);
-            cluster.heal(meant);
+            cluster.heal(meant, shell.state());
+            if (named.isEmpty()) {
+                cluster.healPrograms(shell.state());
+            }
             return show(cluster.links(), meant, shell);
         }
     }
