@@ -211,6 +211,7 @@ class LoadBalancerIT {
             Map.entry("expect", "runs other commands"),
             Map.entry("test", "runs other commands"),
             Map.entry("app", "works only on a local cluster"),
+            Map.entry("chaos", "works only on a local cluster"),
             Map.entry("run", "runs a program, which has its own client"),
             Map.entry("load", "needs one shell for its commands, and has the clients of 'bench queue'"),
             Map.entry("help", "prints text"));
