@@ -180,7 +180,7 @@ class HostileInputIT {
 
     /** After a collection, as what is in use before one says nothing. */
     private double memoryBytesInUse() {
-        long pid = cluster.status(node).orElseThrow().pid();
+        long pid = cluster.pid(node);
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
         try {
             Process collecting = new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.run")
