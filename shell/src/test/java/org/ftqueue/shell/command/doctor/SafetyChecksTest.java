@@ -119,7 +119,7 @@ class SafetyChecksTest {
     private static Row socket(int local, int remote, long user) {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         return new Row(
-                new Ends(new InetSocketAddress(loopback, local), new InetSocketAddress(loopback, remote)), user, true);
+                new Ends(new InetSocketAddress(loopback, local), new InetSocketAddress(loopback, remote)), user, 1);
     }
 
     private static String lockOuts(ClusterView view, Exposure exposure, List<String> allowed, Row... rows)
