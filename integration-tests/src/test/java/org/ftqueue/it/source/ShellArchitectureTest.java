@@ -80,7 +80,7 @@ class ShellArchitectureTest {
             commands("session"),
             commands("sqs"),
             commands("support", "command.cluster", "command.doctor"),
-            commands("test"),
+            commands("test", "recording"),
             commands("top"),
             commands("work", "command.work.route"),
             commands("work.route"),

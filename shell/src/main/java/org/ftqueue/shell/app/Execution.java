@@ -1,11 +1,13 @@
 package org.ftqueue.shell.app;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.shell.local.Launcher;
 import org.ftqueue.shell.local.ProcessTree;
 import org.ftqueue.shell.local.Watchdog;
@@ -19,7 +21,36 @@ final class Execution {
     private final ProcessTree tree;
     private final Watchdog watchdog;
     private final String mark;
-    private final List<Thread> readers = new ArrayList<>();
+    private final Map<Thread, Output> readers = new LinkedHashMap<>();
+
+    /** A stream of the process, which tells a reader that waits for the process from one that waits for its own consumer. */
+    private static final class Output extends FilterInputStream {
+        /** Counts the beginnings and ends of reads, so it is odd during one. */
+        private final AtomicLong steps = new AtomicLong();
+
+        Output(InputStream from) {
+            super(from);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            steps.incrementAndGet();
+            try {
+                return super.read(bytes, offset, length);
+            } finally {
+                steps.incrementAndGet();
+            }
+        }
+
+        /** Waits until the reader has ended, or one of its reads has lasted for the whole time to read. */
+        void await(Thread reader) throws InterruptedException {
+            long before;
+            do {
+                before = steps.get();
+                reader.join(TIME_TO_READ.toMillis());
+            } while (reader.isAlive() && (before % 2 == 0 || steps.get() != before));
+        }
+    }
 
     /** Reads a stream to its end. */
     interface Reader {
@@ -44,7 +75,8 @@ final class Execution {
     }
 
     /** Reads a stream of the process on a thread of its own. */
-    synchronized void read(InputStream from, Reader reader) {
+    synchronized void read(InputStream stream, Reader reader) {
+        Output from = new Output(stream);
         Thread thread = new Thread(
                 () -> {
                     try (from) {
@@ -56,7 +88,7 @@ final class Execution {
                 "program-output");
         thread.setDaemon(true);
         thread.start();
-        readers.add(thread);
+        readers.put(thread, from);
     }
 
     /** Kills whatever still runs, and waits for that and for the output. Returns the number of killed processes. Call it once. */
@@ -65,8 +97,8 @@ final class Execution {
         watchdog.ended(process, mark);
         try {
             process.waitFor(TIME_TO_READ.toMillis(), TimeUnit.MILLISECONDS);
-            for (Thread reader : readers) {
-                reader.join(TIME_TO_READ.toMillis());
+            for (Map.Entry<Thread, Output> reader : readers.entrySet()) {
+                reader.getValue().await(reader.getKey());
             }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();

@@ -122,13 +122,13 @@ final class TestCommand extends NestingCommand {
         for (Path path : paths) {
             if (junit != null) {
                 // An older report must not stay green, whatever fails from here on.
-                new JunitReport(junit).update(List.of(TestRun.unfinished(path, 0)));
+                new JunitReport(junit, shell.environment().variables()).update(List.of(TestRun.unfinished(path, 0)));
             }
             List<Path> found = TestFiles.of(path);
             if (found.isEmpty()) {
                 String cause = "there is no script in " + path + "; their names end in .ftq";
                 if (junit != null) {
-                    new JunitReport(junit)
+                    new JunitReport(junit, shell.environment().variables())
                             .finish(List.of(new TestRun(
                                     path, 0, ExitCode.REJECTED.code(), Duration.ZERO, List.of("ftq: " + cause))));
                 }
@@ -141,7 +141,8 @@ final class TestCommand extends NestingCommand {
 
     private ExitCode runAll(List<Path> scripts, Invocation shell) throws IOException {
         List<TestRun> runs = new ArrayList<>();
-        Optional<JunitReport> report = Optional.ofNullable(junit).map(JunitReport::new);
+        Optional<JunitReport> report = Optional.ofNullable(junit)
+                .map(file -> new JunitReport(file, shell.environment().variables()));
         Optional<ReportFiles> pages = Optional.ofNullable(reportDirectory).map(path -> new ReportFiles(path, scripts));
         for (Path script : scripts) {
             for (int repetition = 1; repetition <= repeat; repetition++) {
@@ -231,7 +232,7 @@ final class TestCommand extends NestingCommand {
 
     private ExitCode summarise(List<TestRun> runs, Invocation shell) throws IOException {
         if (junit != null) {
-            new JunitReport(junit).finish(runs);
+            new JunitReport(junit, shell.environment().variables()).finish(runs);
         }
         long passed = runs.stream().filter(TestRun::passed).count();
         long failed = runs.size() - passed;

@@ -12,6 +12,9 @@ public final class StateDirectory {
     /** Gives a program that {@code ftq work} runs the directory of its shell's temporary cluster. */
     public static final String TEMPORARY_VARIABLE = "FTQ_TEMPORARY_DIR";
 
+    /** Is set for a program of {@code app start} or {@code run}. An {@code ftq} in it is a part of the test. */
+    public static final String APP_VARIABLE = "FTQ_APP";
+
     private final Path path;
     private final KeptLine current;
     private final KeptLine currentRun;
@@ -36,6 +39,9 @@ public final class StateDirectory {
         String home = variables.getOrDefault("HOME", System.getProperty("user.home"));
         Path base = chosen.isEmpty() ? Path.of(home, ".local", "state") : Path.of(chosen);
         StateDirectory state = new StateDirectory(base.resolve("ftqueue"));
+        if (variables.containsKey(APP_VARIABLE)) {
+            state.beginTest();
+        }
         String temporary = variables.getOrDefault(TEMPORARY_VARIABLE, "");
         if (!temporary.isEmpty()) {
             state.useTemporary(Path.of(temporary));
@@ -63,7 +69,7 @@ public final class StateDirectory {
         }
     }
 
-    /** Returns this default directory for a command that does not start it. Throws as {@link #requireNoTest}. */
+    /** Returns this default directory for a command that names no other. Throws as {@link #requireNoTest}. */
     public Path unlessTest(Path usual) {
         requireNoTest();
         return usual;

@@ -11,7 +11,6 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.local.TemporaryDirectory;
 import org.ftqueue.shell.render.ErrorLines;
-import org.ftqueue.shell.render.Fitting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +130,16 @@ final class ShellPrograms implements Programs.Faults {
         for (String name : names) {
             errors.failure("the last output of '" + name + "':");
             programs.output(name, Math.max(1, SHOWN_LINES / names.size() - 1))
-                    .forEach(line -> errors.remark("  | " + Fitting.cut(line, SHOWN_CHARACTERS)));
+                    .forEach(line -> errors.remark("  | " + shortened(line)));
         }
+    }
+
+    /** Cuts only between words, since a report could not recognise the beginning of a secret. */
+    private static String shortened(String line) {
+        if (line.length() <= SHOWN_CHARACTERS) {
+            return line;
+        }
+        int end = Math.max(line.lastIndexOf(' ', SHOWN_CHARACTERS), line.lastIndexOf('"', SHOWN_CHARACTERS));
+        return line.substring(0, end + 1) + "…";
     }
 }

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.ftqueue.env.SocketTable;
+import org.ftqueue.shell.environment.StateDirectory;
 
 /**
  * The processes of one run of a program. On Linux these are the members of its session, the processes that inherited its mark, and the
@@ -30,7 +31,7 @@ public final class ProcessTree {
     public static final String RUN_MARK = "FTQ_RUN";
 
     /** The same for the programs of {@code app} and {@code run}. It is another variable, since such a program can be a worker. */
-    public static final String APP_MARK = "FTQ_APP";
+    public static final String APP_MARK = StateDirectory.APP_VARIABLE;
 
     /** Begins all marks of this process. The time tells it from a later process with the same pid. */
     public static final String MARKS = ProcessHandle.current().pid() + "-" + System.currentTimeMillis() + "-";

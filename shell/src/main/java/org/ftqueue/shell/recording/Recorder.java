@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.shell.app.ProgramListener;
@@ -313,8 +314,10 @@ public final class Recorder implements Fault.Listener, ProgramListener {
     }
 
     private List<Line> safe(Lines lines) {
-        return lines.all().stream()
-                .map(line -> line.withText(safe(line.text())))
+        List<Line> all = lines.all();
+        List<String> texts = safe.of(all.stream().map(Line::text).toList());
+        return IntStream.range(0, all.size())
+                .mapToObj(i -> all.get(i).withText(texts.get(i)))
                 .toList();
     }
 }

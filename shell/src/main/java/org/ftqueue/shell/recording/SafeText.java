@@ -1,8 +1,10 @@
 package org.ftqueue.shell.recording;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.internal.tls.Secrets;
 import org.ftqueue.shell.render.Fitting;
@@ -11,7 +13,7 @@ import org.ftqueue.shell.render.Visible;
 import org.ftqueue.shell.repl.OpCodeLine;
 
 /** Makes a line fit for a file that a CI server publishes: without secrets, with visible control characters, and short. Thread-safe. */
-final class SafeText {
+public final class SafeText {
     private static final int MAX_CHARS = 1_000;
 
     /** A shorter value, such as {@code true}, would hide ordinary words. */
@@ -24,11 +26,14 @@ final class SafeText {
     private static final Pattern LINE_OF_KEY =
             Pattern.compile("(?<![A-Za-z0-9+/])(?=[^A-Z]{0,63}[A-Z])(?=[^a-z]{0,63}[a-z])[A-Za-z0-9+/]{60,}+=*+$");
 
+    /** The last line of a key can be short. */
+    private static final Pattern END_OF_KEY = Pattern.compile("^([ |]*+)[A-Za-z0-9+/]++=*+$");
+
     /** The longest first, since one may contain another. */
     private final List<String> secrets;
 
     /** Also hides the values of those environment variables whose names mark a secret. */
-    SafeText(Map<String, String> variables) {
+    public SafeText(Map<String, String> variables) {
         secrets = variables.entrySet().stream()
                 .filter(variable -> SECRET_VARIABLE.matcher(variable.getKey()).find())
                 .flatMap(variable -> variable.getValue().lines())
@@ -36,6 +41,18 @@ final class SafeText {
                 .filter(value -> value.length() >= SHORTEST_SECRET)
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();
+    }
+
+    /** Returns successive lines, each as {@link #of(String)} does. It also hides the short last line of a key. */
+    public List<String> of(List<String> lines) {
+        List<String> safe = new ArrayList<>();
+        boolean inKey = false;
+        for (String line : lines) {
+            Matcher end = END_OF_KEY.matcher(line);
+            safe.add(inKey && end.matches() ? end.group(1) + Redaction.TAKEN : of(line));
+            inKey = LINE_OF_KEY.matcher(line).find();
+        }
+        return safe;
     }
 
     String of(String line) {

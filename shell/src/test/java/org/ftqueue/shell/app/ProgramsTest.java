@@ -2,13 +2,18 @@ package org.ftqueue.shell.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.ftqueue.shell.local.IsolatedPrograms;
 import org.ftqueue.shell.local.LocalDirectory;
@@ -37,6 +42,29 @@ class ProgramsTest implements ProgramListener, Programs.Faults {
             programs.kill("worker");
             hear("app kill worker", "137 COMMAND");
             assertThat(programs.failures()).isEmpty();
+        } finally {
+            programs.end();
+        }
+    }
+
+    @Test
+    void aRunWaitsForASlowConsumerOfItsOutput(@TempDir Path directory) throws Exception {
+        Programs programs = new Programs(new TestEnvironment(directory).build(), this);
+        Launch launch =
+                new Launch(List.of("seq", "5000"), directory, Map.of("PATH", System.getenv("PATH")), Optional.empty());
+        ByteArrayOutputStream out = new ByteArrayOutputStream() {
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                if (size() == 0) {
+                    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(3));
+                }
+                super.write(bytes, offset, length);
+            }
+        };
+        try {
+            assertThat(programs.run(launch, Duration.ofMinutes(1), out, OutputStream.nullOutputStream()))
+                    .hasValue(0);
+            assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("\n5000\n");
         } finally {
             programs.end();
         }

@@ -82,7 +82,8 @@ class TestCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"queue size jobs", "local stop", "sequencer local stop", "causal local stop"})
+    @ValueSource(
+            strings = {"queue size jobs", "local start", "local stop", "sequencer local stop", "causal local stop"})
     void aScriptGetsNeitherTheCurrentClusterNorThatOfAVariable(String line) throws IOException {
         Path usual = directory.resolve("state/ftqueue/local");
         new NewCluster("local", 1).writeTo(LocalDirectory.create(usual));
@@ -96,6 +97,26 @@ class TestCommandTest {
         assertThat(world.run("test", script("b.ftq", "local link"), "--dir", usual.toString()))
                 .as(world.out())
                 .isZero();
+    }
+
+    @Test
+    void anFtqInAProgramOfATestGetsNoCurrentCluster() throws IOException {
+        Path usual = directory.resolve("state/ftqueue/local");
+        new NewCluster("local", 1).writeTo(LocalDirectory.create(usual));
+        assertThat(world.run("use", usual.toString())).isZero();
+
+        assertThat(world.variable("FTQ_APP", "mark").run("local", "stop")).isEqualTo(2);
+        assertThat(world.err()).contains("a test does not use your current cluster");
+    }
+
+    @Test
+    void aProgramsSecretStaysOutOfTheJunitFile() throws IOException {
+        Path junit = directory.resolve("junit.xml");
+        String script = script("a.ftq", "run -- sh -c 'echo $API_TOKEN; printf \"%0190d $API_TOKEN\\n\" 0; exit 1'");
+        world.variable("PATH", System.getenv("PATH")).variable("API_TOKEN", "hunter2-is-a-long-secret");
+
+        assertThat(world.run("test", script, "--junit", junit.toString())).isEqualTo(1);
+        assertThat(junit).content().contains("0".repeat(190)).doesNotContain("hunter2");
     }
 
     @Test

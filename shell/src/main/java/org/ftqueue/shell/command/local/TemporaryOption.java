@@ -47,7 +47,7 @@ public final class TemporaryOption {
             throw Failure.usage("the temporary cluster of this shell is "
                     + other.get().words() + "; add --temporary to replace it with " + kind.words());
         }
-        return own.orElse(usual);
+        return own.orElseGet(() -> shell.environment().state().unlessTest(usual));
     }
 
     /** Returns the name for what is new in this directory. */

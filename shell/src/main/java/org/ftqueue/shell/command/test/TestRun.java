@@ -48,6 +48,10 @@ public record TestRun(
                 List.of("ftq: the script has not finished"));
     }
 
+    TestRun withTranscript(List<String> lines) {
+        return new TestRun(script, repetition, code, took, lines, seed);
+    }
+
     /** Returns whether the script has exited with code 0. */
     public boolean passed() {
         return code == 0;

@@ -190,6 +190,8 @@ class ReportPageTest {
                 "2|Ben|hunter2",
                 "-----BEGIN PRIVATE KEY-----",
                 "hunter2" + "Ab9/".repeat(14) + "x",
+                "hunter2Ab9/A==",
+                "-----END PRIVATE KEY-----",
                 digest)) {
             recorder.printed("worker", line);
         }
