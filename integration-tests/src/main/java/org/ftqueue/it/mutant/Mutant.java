@@ -46,7 +46,8 @@ public enum Mutant {
             Collections.nCopies(12, FaultKind.STALL_DISK),
             // As Ratis does without the guard: the second request gets the answer to the first.
             new Patch("ordering/raft/guard/EntryReceiver.java", "        return handover.inTurn(\n", """
-                            RaftLog log = PeerCalls.division(server, request.getServerRequest()).getRaftLog();
+                            RaftLog log = org.ftqueue.ordering.raft.rpc.PeerCalls.division(server, request.getServerRequest())
+                                    .getRaftLog();
                             TermIndex first = TermIndex.valueOf(request.getEntries(0));
                             if (log.contains(first) && first.getIndex() > log.getFlushIndex()) {
                                 var stored = request.toBuilder().clearEntries().addEntries(request.getEntries(0)).build();

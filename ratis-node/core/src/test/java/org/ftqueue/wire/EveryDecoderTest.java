@@ -51,7 +51,9 @@ class EveryDecoderTest {
 
     /** Parts of what is listed, public for another package. */
     private static final Set<String> PARTS = Set.of(
+            "EnvelopeCodec.decode",
             "EnvelopeCodec.decodeWithoutFingerprint",
+            "PacketBodies.address",
             "ItemCodec.attributes",
             "ItemCodec.holder",
             "BatchCodec.definition",
@@ -99,6 +101,7 @@ class EveryDecoderTest {
         Set<String> methods = new TreeSet<>();
         new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(location -> !location.contains("-tests.jar!"))
                 .importPackages(WireReader.class.getPackageName(), EveryDecoderTest.class.getPackageName())
                 .forEach(type -> Arrays.stream(type.reflect().getDeclaredMethods())
                         .filter(EveryDecoderTest::takesBytes)

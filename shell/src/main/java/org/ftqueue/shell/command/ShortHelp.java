@@ -14,8 +14,8 @@ final class ShortHelp {
             Chat      chat create Ann            chat open Ann
                       0|REGEX lists, 1|NAME creates, 2|NAME logs in, 3| logs out,
                       4| deletes your account, 5|NAME|TEXT sends, 6| reads
-            Scripts   test, expect, app, run, load, source, sleep, echo, watch, timing
-            Jobs      schedule, batch, group, definitions, sqs, outbox, worker
+            Scripts   test, expect, app, run, chaos, load, source, sleep, echo, timing
+            Jobs      schedule, batch, group, definitions, sqs, outbox, worker, watch
             Operate   use, cluster, console, doctor, node, log, config, cert, access,
                       invite, session, backup, recover, support-dump, completion, version
             Explore   demo, bench, sequencer, causal, clocks
