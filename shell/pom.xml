@@ -235,7 +235,7 @@
                     <replacestring from="ratis-node/docs/" to="docs/"/>
                     <replacestring from="ratis-node/CHANGELOG.md" to="docs/CHANGELOG.md"/>
                     <replacestring from="](integration-tests/" to="](docs/"/>
-                    <replacestring from=" ([architecture](ratis-node/README.md))" to=""/>
+                    <replacestring from="[architecture](ratis-node/README.md), " to=""/>
                     <replacestring from="export PYTHONPATH=$PWD/ratis-node/python/src" to="pip install python/ftqueue-*.whl"/>
                     <replacestring from="shell/ftq" to="bin/ftq"/>
                   </filterchain>

@@ -315,8 +315,9 @@ class ConsoleChangesIT {
     @Test
     void anyTextIsCorrectedByteForByteAndSurvivesAReload() throws Exception {
         QueueRef files = create("files");
-        for (String body :
-                List.of("\uFEFFid,name\r\n1,WRONG\r\n" + "2,ü\r\n".repeat(170_000), "{\"a\": WRONG\r\n\u240d\n\r")) {
+        for (String body : List.of(
+                "\uFEFFid,name\r\n1,WRONG\r\n" + ("2," + "ü".repeat(298) + "\r\n").repeat(1_700),
+                "{\"a\": WRONG\r\n\u240d\n\r")) {
             ItemId id = client.pushForIds(files, List.of(Item.of(body)), PushOptions.NONE)
                     .join()
                     .ids()
