@@ -54,7 +54,7 @@ class ProgramsTest implements ProgramListener, Programs.Faults {
                 new Launch(List.of("seq", "5000"), directory, Map.of("PATH", System.getenv("PATH")), Optional.empty());
         ByteArrayOutputStream out = new ByteArrayOutputStream() {
             @Override
-            public void write(byte[] bytes, int offset, int length) {
+            public synchronized void write(byte[] bytes, int offset, int length) {
                 if (size() == 0) {
                     LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(3));
                 }
