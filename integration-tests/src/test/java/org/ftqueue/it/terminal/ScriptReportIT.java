@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ftq test --report} on a cluster without sessions, whose log does not grow by itself. */
-class TestReportIT {
+class ScriptReportIT {
     @Test
     void recordingAddsNothingToTheLog(@TempDir Path home) throws IOException {
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.inThisJvm(1))) {
