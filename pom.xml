@@ -65,13 +65,11 @@
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <!-- Beside ours in benchmarks; no part of the product. -->
-    <jgroups.version>5.5.7.Final</jgroups.version>
     <zookeeper.version>3.9.6</zookeeper.version>
     <snappy.version>1.1.10.12</snappy.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <amqp-client.version>5.38.0</amqp-client.version>
     <jnats.version>2.21.5</jnats.version>
-    <jobrunr.version>9.0.1</jobrunr.version>
     <hikari.version>7.0.2</hikari.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jol.version>0.17</jol.version>
@@ -232,11 +230,6 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jgroups</groupId>
-        <artifactId>jgroups</artifactId>
-        <version>${jgroups.version}</version>
       </dependency>
       <!-- Of what it depends on, a server without administration over HTTP needs the three below. -->
       <dependency>

@@ -45,7 +45,7 @@
       <artifactId>ftqueue-labs</artifactId>
     </dependency>
     <dependency>
-      <!-- The tests run its distribution as processes; the benchmark of the sequencer uses its load. -->
+      <!-- The tests run its distribution as processes. -->
       <groupId>org.ftqueue</groupId>
       <artifactId>shell</artifactId>
     </dependency>
@@ -53,11 +53,6 @@
       <!-- Pseudo-terminals and what is to be seen on them. -->
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Another total order, measured beside ours as processes of its own. -->
-      <groupId>org.jgroups</groupId>
-      <artifactId>jgroups</artifactId>
     </dependency>
     <!-- What people use today, measured beside ours; ZooKeeper with what its servers need. -->
     <dependency>
@@ -128,10 +123,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Spring Cloud AWS and JobRunr need it, and do not bring it. -->
+      <!-- Spring Cloud AWS needs it, and does not bring it. -->
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>3.3.0</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.awspring.cloud</groupId>
@@ -197,11 +193,6 @@
       <version>${hikari.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.jobrunr</groupId>
-      <artifactId>jobrunr</artifactId>
-      <version>${jobrunr.version}</version>
-    </dependency>
-    <dependency>
       <groupId>org.ftqueue</groupId>
       <artifactId>ftqueue-outbox</artifactId>
       <version>${project.version}</version>
@@ -243,7 +234,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>awaitility,hamcrest,jgroups,zookeeper,zookeeper-jute,snappy-java,metrics-core,amqp-client,jnats,ftqueue-outbox,postgresql,mariadb-java-client,HikariCP,jobrunr,asm,jackson-databind,jackson-core,jackson-annotations</includeArtifactIds>
+              <includeArtifactIds>awaitility,hamcrest,zookeeper,zookeeper-jute,snappy-java,metrics-core,amqp-client,jnats,ftqueue-outbox,postgresql,mariadb-java-client,HikariCP</includeArtifactIds>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>

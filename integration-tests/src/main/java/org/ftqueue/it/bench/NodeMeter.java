@@ -37,22 +37,6 @@ public final class NodeMeter {
         }
     }
 
-    /** Returns the bytes that all nodes have read from chunks. */
-    double chunkReadBytes() {
-        return cluster.nodes().stream()
-                .mapToDouble(node -> metric(node, "ftqueue_chunk_read_bytes_total"))
-                .sum();
-    }
-
-    /** Returns the CPU time that all nodes have used. */
-    double cpuMicros() {
-        return cluster.nodes().stream()
-                .map(node -> ProcessHandle.of(cluster.pid(node)).orElseThrow().info())
-                .mapToDouble(process ->
-                        (double) process.totalCpuDuration().orElseThrow().toNanos() / 1e3)
-                .sum();
-    }
-
     /** Collects the garbage of a JVM. The last word of the histogram is the sum of the remaining objects. */
     public static long liveHeapBytes(long pid) throws IOException {
         String jcmd = Distribution.javaExecutable().resolveSibling("jcmd").toString();

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 
 /** What the kernel counts of servers, whatever system they belong to. */
@@ -28,16 +27,6 @@ final class ServerProcesses {
                     .mapToLong(device -> Long.parseLong(device[SECTORS_WRITTEN]) * SECTOR_BYTES)
                     .sum();
         }
-    }
-
-    /** Returns the CPU time of this process and of its descendants that still run. */
-    static long allCpuNanos() {
-        return Stream.concat(
-                        Stream.of(ProcessHandle.current()),
-                        ProcessHandle.current().descendants())
-                .flatMap(process -> process.info().totalCpuDuration().stream())
-                .mapToLong(Duration::toNanos)
-                .sum();
     }
 
     /** Memory that the process has now, in bytes. */

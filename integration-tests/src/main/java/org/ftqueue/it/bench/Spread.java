@@ -30,9 +30,4 @@ public record Spread(double median, double min, double max) {
     public String toString() {
         return String.format(Locale.ROOT, "%,.0f (%,.0f to %,.0f)", median, min, max);
     }
-
-    /** Returns the rate of all repetitions together, if each did the same work: the harmonic mean. */
-    static double overall(List<Double> rates) {
-        return rates.size() / rates.stream().mapToDouble(rate -> 1 / rate).sum();
-    }
 }

@@ -195,7 +195,6 @@ class LoadBalancerIT {
             Map.entry("recover", "rewrites the files of stopped nodes"),
             Map.entry("backup restore", "writes data directories"),
             Map.entry("sequencer", "a group speaks UDP"),
-            Map.entry("bench sequencer", "starts its own groups"),
             Map.entry("causal", "a lab with its own servers"),
             Map.entry("clocks", "a lab with its own servers"),
             Map.entry("bench wire", "starts its own clusters"),

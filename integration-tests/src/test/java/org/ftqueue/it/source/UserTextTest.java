@@ -71,7 +71,6 @@ class UserTextTest {
             "node/BackupTimes",
             "node/HaltFile",
             "ordering/raft/disk/",
-            "shell/command/labs/sequencer/multicast/MemberProgram",
             "shell/local/LocalProcess",
             "shell/packaging/");
 

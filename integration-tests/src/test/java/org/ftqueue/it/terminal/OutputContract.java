@@ -384,12 +384,6 @@ final class OutputContract {
                                 "push\t2\t4\t[0-9]+\t[0-9]+\t[0-9]+\t0\n",
                                 "runs[] operation clients outstanding operationsPerSecond p50Micros p99Micros")
                         .slowly(),
-                answering(
-                                "bench sequencer",
-                                "--members 2 --loss 5% --seconds 1 --warmup 0 --low 1",
-                                "0\\.050\t2(\t[0-9]+){4}\n",
-                                "runs[] loss members deliveredPerSecond p50Micros p99Micros drained")
-                        .slowly(),
                 answering("watch", "--count 1 qId 7", NUMBER, "id position").after("qCreate 7"),
                 answering("version", "", "0\\.[0-9.]+\n", "ftqueue java home"),
                 telling("timing", "on", ""),

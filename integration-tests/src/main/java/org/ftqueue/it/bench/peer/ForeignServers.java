@@ -93,28 +93,6 @@ public final class ForeignServers implements AutoCloseable {
                 });
     }
 
-    /** Waits until one of the servers on these ports leads, and returns its place in the list. A failed question is asked again. */
-    static int awaitLeader(List<Integer> ports, Leads leads) {
-        return Awaitility.await("a leader")
-                .atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .until(
-                        () -> {
-                            for (int port : ports) {
-                                if (leads.at(port)) {
-                                    return ports.indexOf(port);
-                                }
-                            }
-                            return -1;
-                        },
-                        node -> node >= 0);
-    }
-
-    /** Asks a server whether it leads. */
-    interface Leads {
-        boolean at(int port) throws Exception;
-    }
-
     public static int freePort() throws IOException {
         return freePorts(1).get(0);
     }

@@ -2,7 +2,6 @@ package org.ftqueue.it.bench.peer;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.ftqueue.it.bench.LinkedSystem;
 import org.ftqueue.it.bench.MeasuredSystem;
 import org.ftqueue.it.process.Distribution;
 
@@ -36,25 +35,11 @@ public enum Peer {
      */
     public MeasuredSystem start(Distribution distribution) throws Exception {
         return switch (this) {
-            case ZOOKEEPER -> new ZooKeeperSystem(distribution, PeerNetwork.direct());
-            case ETCD -> new EtcdSystem(PeerNetwork.direct());
+            case ZOOKEEPER -> new ZooKeeperSystem(distribution);
+            case ETCD -> new EtcdSystem();
             case RABBITMQ -> new RabbitSystem();
             case NATS -> new NatsSystem();
             case KAFKA -> new KafkaSystem(distribution);
-        };
-    }
-
-    /**
-     * Starts new servers that reach each other through links.
-     *
-     * @throws UnsupportedOperationException for NATS and Kafka
-     */
-    public LinkedSystem startLinked(Distribution distribution) throws Exception {
-        return switch (this) {
-            case ZOOKEEPER -> new ZooKeeperSystem(distribution, PeerNetwork.linked());
-            case ETCD -> new EtcdSystem(PeerNetwork.linked());
-            case RABBITMQ -> new RabbitSystem(PeerNetwork.linked());
-            case NATS, KAFKA -> throw new UnsupportedOperationException(this + " cannot be started with links");
         };
     }
 

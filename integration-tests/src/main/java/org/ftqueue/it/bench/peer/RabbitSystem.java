@@ -11,10 +11,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntUnaryOperator;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -188,20 +186,9 @@ public final class RabbitSystem implements LinkedSystem {
 
     /** Connections go to the nodes in turn. */
     Connection open(int number) throws IOException, TimeoutException {
-        return openPort(ports.get(number % NODES));
-    }
-
-    /** Connects another process to a node, and returns an operation that publishes a small message to a quorum queue of this name. */
-    public static Supplier<CompletableFuture<?>> publisher(int port, String queue)
-            throws IOException, TimeoutException {
-        RabbitChannel channel = new RabbitChannel(openPort(port), queue);
-        return () -> channel.publish(Target.OfItems.SMALL);
-    }
-
-    private static Connection openPort(int port) throws IOException, TimeoutException {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setHost("127.0.0.1");
-        factory.setPort(port);
+        factory.setPort(ports.get(number % NODES));
         return factory.newConnection();
     }
 

@@ -1,25 +1,23 @@
 package org.ftqueue.it.bench.peer;
 
+import static org.ftqueue.it.bench.LinkedSystem.NODES;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
-import org.ftqueue.it.bench.LinkedSystem;
+import org.ftqueue.it.bench.MeasuredSystem;
 import org.ftqueue.it.bench.Target;
-import org.ftqueue.it.link.Links;
 import org.ftqueue.it.process.Distribution;
 
 /** Three servers with the JVM options of our nodes; each forces its log to the disk before it answers, by default. */
-public final class ZooKeeperSystem implements LinkedSystem {
+public final class ZooKeeperSystem implements MeasuredSystem {
     private final ForeignServers servers = new ForeignServers("zookeeper");
     private final List<Integer> clientPorts;
-    private final PeerNetwork network;
 
-    ZooKeeperSystem(Distribution distribution, PeerNetwork network) throws IOException {
-        this.network = network;
+    ZooKeeperSystem(Distribution distribution) throws IOException {
         List<Integer> ports = ForeignServers.freePorts(3 * NODES);
         clientPorts = ports.subList(0, NODES);
         for (int node = 0; node < NODES; node++) {
@@ -27,7 +25,6 @@ public final class ZooKeeperSystem implements LinkedSystem {
             Files.writeString(data.resolve("myid"), Integer.toString(node + 1));
             Path config =
                     Files.writeString(servers.directory().resolve("zoo-" + node + ".cfg"), config(data, ports, node));
-            network.open(node, ports.get(NODES + node), ports.get(2 * NODES + node));
             servers.startJava(
                     distribution,
                     List.of("-Dzookeeper.jmx.log4j.disable=true"),
@@ -45,11 +42,7 @@ public final class ZooKeeperSystem implements LinkedSystem {
                 .append(ports.get(self))
                 .append('\n');
         for (int node = 0; node < NODES; node++) {
-            config.append("server.")
-                    .append(node + 1)
-                    .append('=')
-                    .append(network.address(self, node))
-                    .append(':');
+            config.append("server.").append(node + 1).append("=127.0.0.1:");
             config.append(ports.get(NODES + node))
                     .append(':')
                     .append(ports.get(2 * NODES + node))
@@ -63,24 +56,6 @@ public final class ZooKeeperSystem implements LinkedSystem {
         return new ZooKeeperTarget(addresses(clientPorts), connections);
     }
 
-    @Override
-    public Links links() {
-        return network.links();
-    }
-
-    @Override
-    public int leader() {
-        return ForeignServers.awaitLeader(
-                clientPorts,
-                port -> FourLetterWordMain.send4LetterWord("127.0.0.1", port, "srvr")
-                        .contains("Mode: leader"));
-    }
-
-    @Override
-    public Target.Purgeable connectTo(int node, int connections) throws IOException {
-        return new ZooKeeperTarget(addresses(List.of(clientPorts.get(node))), connections);
-    }
-
     private static String addresses(List<Integer> ports) {
         return ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
     }
@@ -88,6 +63,5 @@ public final class ZooKeeperSystem implements LinkedSystem {
     @Override
     public void close() {
         servers.close();
-        network.close();
     }
 }
