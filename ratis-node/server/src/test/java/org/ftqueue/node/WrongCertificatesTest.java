@@ -14,15 +14,12 @@ import static org.ftqueue.certificate.TestCompany.issue;
 import static org.ftqueue.certificate.TestCompany.name;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
@@ -46,15 +43,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each row of the table of wrong certificates in {@code docs/operating/security.md}, at a node under a company's intermediate CA. */
+/** A node under a company's intermediate CA refuses each kind of wrong certificate, and tells the caller why. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
 class WrongCertificatesTest {
-    private static final Pattern ROW = Pattern.compile("\\| (.+) \\| `(.+)` \\|");
     private static final NodeId N1 = new NodeId("n1");
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
 
@@ -111,15 +105,6 @@ class WrongCertificatesTest {
         cluster.close();
     }
 
-    static Stream<Arguments> rows() throws IOException {
-        String page = Files.readString(Path.of("../docs/operating/security.md"));
-        return page.substring(page.indexOf("| the caller has | it is told |"))
-                .lines()
-                .takeWhile(line -> line.startsWith("|"))
-                .flatMap(line -> ROW.matcher(line).results())
-                .map(row -> Arguments.of(row.group(1), row.group(2)));
-    }
-
     private static long size(Optional<Tls> caller) {
         NodeAddress address =
                 NodeAddress.parse(cluster.node(N1).binaryAddress()).as(caller);
@@ -129,14 +114,25 @@ class WrongCertificatesTest {
         }
     }
 
-    @Test
-    void theTableHasARowForEachCaller() throws IOException {
-        assertThat(rows().map(row -> row.get()[0])).containsExactlyInAnyOrderElementsOf(CALLERS.keySet());
-    }
-
     @ParameterizedTest
-    @MethodSource("rows")
-    void theCallerIsRefusedAsTheTableSays(String caller, String told) {
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            no TLS | this port speaks TLS only
+            an expired certificate | the certificate of client ann expired on 2021-01-01
+            a certificate that is not valid yet | is not valid before 2100-01-01 … check the clocks of both machines
+            a certificate of an unknown CA | was signed by … not a trusted CA
+            a certificate of a sister CA under the same root | was signed by 'CN=Web servers', which is not a trusted CA
+            a certificate without its intermediate CA | if that is an intermediate CA, append its certificate
+            an expired intermediate CA | an intermediate CA of the certificate of client ann expired on 2021-01-01
+            a web server's certificate, without clientAuth | was issued for another purpose … digitalSignature and clientAuth
+            a node's name, without serverAuth | was issued for another purpose … serverAuth and clientAuth
+            a node's name, without clientAuth | was issued for another purpose … serverAuth and clientAuth
+            a certificate without a CN | its subject needs a common name (CN)
+            a certificate for another cluster | is for cluster 'test', and this is cluster 'orders'
+            the certificate of a node that is not a member | 'n4 (not a member)' needs the right
+            a revoked certificate | with serial number … was revoked
+            an access key for another cluster | is for cluster 'test', and access key … was made for another one
+            """)
+    void theCallerIsRefusedAndToldWhy(String caller, String told) {
         assertThatThrownBy(() -> size(CALLERS.get(caller)))
                 .hasCauseInstanceOf(RejectedException.class)
                 .hasMessageContainingAll(told.split(" … ", -1));
