@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import os
 import threading
-import weakref
 from collections.abc import Callable, Coroutine, Iterator
 from concurrent.futures import Future
 from contextlib import contextmanager, nullcontext
@@ -16,7 +14,8 @@ from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
 from . import commands
 from ._connection import _ends
 from ._connection._deadlines import Deadline, LoopCalls
-from ._connection._engine import Engine, Waiting
+from ._connection._engine import Engine, Engines, Waiting
+from ._connection._forms import finished
 from ._connection._methods import (
     _async_iterator,
     _awaitable,
@@ -40,7 +39,6 @@ from ._worker._processes import HandlerProcesses
 from ._worker._run import open_once
 from .batches import AsyncBatches, Batches
 from .commands import Command, Duration, Queue, Queues
-from .errors import UnavailableError
 from .items import Item
 from .records import QueuedItem
 from .worker import Handlers, Worker, WorkOptions
@@ -54,35 +52,11 @@ log = logging.getLogger("ftqueue")
 
 
 class _BaseClient:
-    """Has one engine for each process that uses it."""
-
-    def __init__(self, settings: Settings) -> None:
-        self._settings = settings
-        self._engines: dict[int, Engine] = {}
-        self._closed = False
+    def __init__(self, engines: Engines) -> None:
+        self._engines, self._settings = engines, engines.settings
 
     def _engine(self) -> Engine:
-        former = self._engines.get(os.getpid())
-        if former and former.is_usable():
-            return former
-        if self._closed:
-            raise UnavailableError("the client is closed")
-        if former and self._engines.get(former.pid) is former:
-            self._engines.pop(former.pid, former).begin_close()
-        # No lock: another thread could hold it during a fork.
-        new = Engine(self._settings)
-        engine = self._engines.setdefault(new.pid, new)
-        if engine is new:
-            # At exit the engine closes itself, after the program's own exit handlers.
-            weakref.finalize(self, engine.begin_close).atexit = False  # type: ignore[misc]
-        else:
-            new.begin_close()
-        return engine
-
-    def _close(self) -> None:
-        self._closed = True
-        if engine := self._engines.get(os.getpid()):
-            engine.close()
+        return self._engines.own()
 
     def _start_pop(self, queue: Queue, count: int, wait: Duration, callback: Callback) -> Waiting:
         return self._engine().wait_for_items([queue], commands.pop(queue, count), _seconds(wait), callback)
@@ -198,8 +172,7 @@ def _awaitable_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Asy
     async def work(client: AsyncClient, /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Works like `Client.work`, with up to `parallel` handlers as tasks. Cancelling the call cancels them."""
         options, engine = check(*args, **kwargs), client._engine()
-        options.cluster = blocking = Client(client._settings)
-        blocking._engines = dict(client._engines)
+        options.cluster = Client(client._engines)
         ended, callback = client._future()
         processes = HandlerProcesses(options, engine) if options.in_processes else None
         handlers = processes or HandlerTasks(options, engine, client._mailbox())
@@ -263,6 +236,11 @@ class Client(_BaseClient):
     items = _blocking_iterator(_listings.items)
     work = _blocking_work(WorkOptions)
 
+    def __init__(self, engines: Engines) -> None:
+        super().__init__(engines)
+        #: Makes the calls of coroutines in this client's session.
+        self._async = AsyncClient(engines)
+
     def pop(self, queue: Queue, count: int = 1, *, wait: Duration = 0) -> list[bytes]:
         """Removes and returns up to `count` items; an empty list if none is ready within `wait`. This is at-most-once."""
         return self._wait_for(partial(self._start_pop, queue, count, wait), wait)
@@ -299,7 +277,7 @@ class Client(_BaseClient):
 
         After 5 seconds without an answer, it ends the remaining commands and logs their number.
         """
-        self._close()
+        finished(self._engines.close(suspends=False))
 
     def __enter__(self) -> Client:
         return self
@@ -437,7 +415,7 @@ class AsyncClient(_BaseClient):
 
     async def close(self) -> None:
         """See `Client.close`."""
-        await asyncio.to_thread(self._close)
+        await self._engines.close(suspends=True)
 
     async def __aenter__(self) -> AsyncClient:
         return self
@@ -584,10 +562,10 @@ class AsyncTransaction(_Steps):
             await self.commit()
 
 
-def _connecting(find: Callable[P, Settings], make: Callable[[Settings], T]) -> Callable[P, T]:
+def _connecting(find: Callable[P, Settings], make: Callable[[Engines], T]) -> Callable[P, T]:
     @wraps(find, assigned=["__doc__"])
     def connect(*args: P.args, **kwargs: P.kwargs) -> T:
-        return make(find(*args, **kwargs))
+        return make(Engines(find(*args, **kwargs)))
 
     return connect
 

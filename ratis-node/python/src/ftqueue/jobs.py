@@ -1,9 +1,9 @@
 """The handle of an enqueued task."""
 
-import asyncio
 import json
 from typing import Generic, Protocol, TypeVar
 
+from ._connection._forms import finished
 from .commands import Duration
 from .errors import FtqError, Moved, Reason, RejectedError
 from .items import Failure
@@ -35,9 +35,9 @@ class ResultNotKeptError(FtqError):
 
 
 class _Jobs(Protocol):
-    def status(self, queue: str, id: str, wait: Duration) -> QueuedItem: ...
+    async def status(self, queue: str, id: str, wait: Duration, suspends: bool) -> QueuedItem: ...
 
-    def cancel(self, queue: str, id: str) -> ItemState | None: ...
+    async def cancel(self, queue: str, id: str, suspends: bool) -> ItemState | None: ...
 
 
 class Job(Generic[R]):
@@ -60,15 +60,18 @@ class Job(Generic[R]):
 
     def status(self, *, wait: Duration = 0) -> QueuedItem:
         """Returns the job's item like `Client.status`: as soon as it is done, dead or cancelled, or else after `wait`."""
-        return self._jobs.status(self.queue, self.id, wait)
+        return finished(self._jobs.status(self.queue, self.id, wait, suspends=False))
 
     def cancel(self) -> bool:
         """Ends the job, also while it runs. Returns False if it was done, dead or cancelled before, or is not in its queue."""
-        return self._jobs.cancel(self.queue, self.id) in ("ready", "delayed", "leased")
+        return finished(self._cancel(suspends=False))
 
     async def cancel_async(self) -> bool:
-        """As `cancel`, on a thread of the event loop's default executor."""
-        return await asyncio.to_thread(self.cancel)
+        """As `cancel`, for any event loop."""
+        return await self._cancel(suspends=True)
+
+    async def _cancel(self, suspends: bool) -> bool:
+        return await self._jobs.cancel(self.queue, self.id, suspends) in ("ready", "delayed", "leased")
 
     def result(self, *, wait: Duration = 0) -> R:
         """Returns what the task has returned. The queue needs `keep_done`.
@@ -76,8 +79,15 @@ class Job(Generic[R]):
         Raises JobFailedError if the job is dead, JobCancelledError, TimeoutError if it has not ended within `wait`, or
         ResultNotKeptError.
         """
+        return finished(self._result(wait, suspends=False))
+
+    async def result_async(self, *, wait: Duration = 0) -> R:
+        """As `result`, for any event loop. The wait needs no thread."""
+        return await self._result(wait, suspends=True)
+
+    async def _result(self, wait: Duration, suspends: bool) -> R:
         try:
-            item = self.status(wait=wait)
+            item = await self._jobs.status(self.queue, self.id, wait, suspends)
         except RejectedError as error:
             if error.reason is not Reason.ITEM_GONE or isinstance(error.detail, Moved):
                 raise
@@ -95,7 +105,3 @@ class Job(Generic[R]):
             raise ResultNotKeptError(f"job {self.id} is done, but has no result: {causes}")
         value: R = json.loads(item.result)
         return value
-
-    async def result_async(self, *, wait: Duration = 0) -> R:
-        """As `result`, on a thread of the event loop's default executor."""
-        return await asyncio.to_thread(self.result, wait=wait)

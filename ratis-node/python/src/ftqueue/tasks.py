@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import copy
 import inspect
 import sys
@@ -14,6 +13,7 @@ from pathlib import Path
 from typing import Any, Generic, ParamSpec, Protocol, TypeVar, overload
 
 from . import commands
+from ._connection._forms import finished
 from ._tasks._hooks import Hook, Hooks
 from ._tasks._periodic import Periodic
 from ._tasks._task_queues import TaskQueues, item_in_once
@@ -38,7 +38,7 @@ H = TypeVar("H", bound=Hook)
 class _Store(_Jobs, Protocol):
     """Where jobs go: the cluster, or the memory of a test."""
 
-    def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None = None) -> Pushed: ...
+    async def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None, suspends: bool) -> Pushed: ...
 
     def prepare_row(self, item: WorkItem, queue: str) -> None: ...
 
@@ -270,19 +270,23 @@ class Task(Generic[P, R]):
         A running job remembers the call, so its retry stores nothing and gets the first id. Inside `once`, the job commits with
         that transaction, and has no id.
         """
-        store, body, options = self._tasks._store, self.body(*args, **kwargs), with_inherited_group(self._options)
+        return finished(self._enqueue(self.body(*args, **kwargs), suspends=False))
+
+    async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
+        """As `enqueue`, for any event loop. A cancelled call may still store its job."""
+        return await self._enqueue(self.body(*args, **kwargs), suspends=True)
+
+    async def _enqueue(self, body: bytes, suspends: bool) -> Job[R]:
+        store, options = self._tasks._store, with_inherited_group(self._options)
         if item := item_in_once():
+            # This never suspends, since the transaction could end meanwhile.
             store.prepare_row(item, self.queue)
             item.push(self.queue, body, **options)
             return Job(store, self.queue, "")
         call = _remembered.call_of(self.queue, body, options) if self._remember and handled.get() else None
         with _push_hooks.pushing(False, self.queue, body, **options) as options:
-            pushed = store.push(self.queue, body, options, call)
+            pushed = await store.push(self.queue, body, options, call, suspends)
         return Job(store, self.queue, pushed.ids[0], pushed.stored)
-
-    async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
-        """As `enqueue`, on a thread of the event loop's default executor. Inside `once`, it stays with that connection."""
-        return self.enqueue(*args, **kwargs) if item_in_once() else await asyncio.to_thread(self.enqueue, *args, **kwargs)
 
     def enqueue_with(self, commit: WorkItem | Transaction | AsyncTransaction, /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Enqueues only if the run of this item succeeds, as `item.push` does, or with a transaction. The queue must exist."""

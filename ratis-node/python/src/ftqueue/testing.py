@@ -6,11 +6,13 @@ from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
+from ._connection._forms import finished
 from ._tasks._memory_jobs import EnqueuedJob, MemoryJobs
 from ._worker import _calls
 from ._worker._run import current_task, run_of
 from ._worker._simulated_job import Faults, Interrupts, Output, PushedItem, SimulatedJob
 from .errors import PermanentFailureError, WorkerFaultError
+from .jobs import Job
 from .tasks import Tasks
 from .worker import WorkItem
 
@@ -62,12 +64,13 @@ def in_memory(tasks: Tasks, *, twice: bool = False, interrupt_after: Interrupts 
     """Keeps the jobs that are enqueued during the block, in any thread, until the test calls `run`. Options are as in `call`."""
 
     def run(body: bytes, fields: Mapping[str, Any]) -> bytes | None:
-        job = SimulatedJob(body, fields, faults, lambda: jobs.status(fields["queue"], fields["id"], 0).state == "cancelled")
+        handle = Job[object](jobs, fields["queue"], fields["id"])
+        job = SimulatedJob(body, fields, faults, lambda: handle.status().state == "cancelled")
         try:
             _run(tasks.handle, job)
         finally:
             for each in job.output:
-                jobs.push(str(each.queue), each.body, each.options)
+                finished(jobs.push(str(each.queue), each.body, each.options, None, suspends=False))
         return job.output.result
 
     former, faults = tasks._store, Faults(twice, interrupt_after)

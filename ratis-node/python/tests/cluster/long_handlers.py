@@ -6,16 +6,8 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
+from ftqueue._connection._forms import finished
 from ftqueue._worker._once.database import resolved
-
-
-def finished(work):
-    """Returns the value of a coroutine that only makes blocking calls."""
-    try:
-        work.send(None)
-    except StopIteration as end:
-        return end.value
-    raise AssertionError("a blocking call has suspended")
 
 
 class Job:

@@ -1,5 +1,6 @@
 """Tasks on real nodes, with the worker's command."""
 
+import asyncio
 import json
 import multiprocessing
 import os
@@ -16,7 +17,17 @@ from contextlib import closing
 from pathlib import Path
 from unittest import mock
 
-from ftqueue import JobFailedError, PermanentFailureError, ResultNotKeptError, Tasks, create_once_table, current_item, worker
+from ftqueue import (
+    JobCancelledError,
+    JobFailedError,
+    PermanentFailureError,
+    ResultNotKeptError,
+    Tasks,
+    connect_async,
+    create_once_table,
+    current_item,
+    worker,
+)
 from tests import LIMIT, REPOSITORY, SOURCE, eventually
 from tests.cluster.nodes import WithNodes
 
@@ -75,6 +86,38 @@ class TasksTest(WithNodes):
         self.assertRaisesRegex(TimeoutError, "still ready", job.result, wait=0.01)
         self.start()
         self.assertEqual((job.result(wait=LIMIT), self.double.job(job.id).result()), (42, 42))
+
+    def test_async_calls_need_no_thread_on_any_loop_and_in_a_fork(self):
+        async def main():
+            with mock.patch.object(asyncio.get_running_loop(), "run_in_executor", side_effect=AssertionError("a thread")):
+                jobs = await asyncio.gather(*map(self.double.using(delay=600).enqueue_async, range(20)))
+                waits = [asyncio.create_task(each.result_async(wait=LIMIT)) for each in jobs]
+                self.assertEqual(await (await self.double.enqueue_async(21)).result_async(wait=LIMIT), 42)
+                self.assertEqual([await each.cancel_async() for each in jobs], [True] * 20)
+                self.assertEqual(set(map(type, await asyncio.gather(*waits, return_exceptions=True))), {JobCancelledError})
+                async with connect_async() as client:
+                    engine = client._engine()
+                self.assertFalse(engine.thread.is_alive())
+
+        asyncio.run(self.double.using(delay=600).enqueue_async(0))
+        fork = multiprocessing.get_context("fork").Process(target=lambda: asyncio.run(main()))
+        fork.start()
+        self.start()
+        with ThreadPoolExecutor(2) as threads:
+            list(threads.map(asyncio.run, [main(), main()]))
+        fork.join(LIMIT)
+        self.assertEqual(fork.exitcode, 0)
+
+    def test_a_cancelled_wait_for_a_result_ends_at_the_node_and_leaves_the_job(self):
+        async def main():
+            wait = asyncio.create_task(job.result_async(wait=10 * LIMIT))
+            await asyncio.to_thread(eventually, lambda: dispatcher._awaits)
+            wait.cancel()
+            await asyncio.to_thread(eventually, lambda: not dispatcher._awaits)
+            return wait.cancelled()
+
+        job, dispatcher = self.double.enqueue(1), self.tasks.client._engine().dispatcher
+        self.assertEqual((asyncio.run(main()), job.status().state), (True, "ready"))
 
     def test_without_keep_done_the_result_names_the_remedy_and_none_is_not_missed(self):
         tasks = self.new_tasks()
@@ -154,7 +197,7 @@ class TasksTest(WithNodes):
 
     def test_the_example_of_the_manual_runs_on_threads_and_in_processes(self):
         page = (REPOSITORY / "ratis-node/docs/clients/tasks.md").read_text(encoding="utf-8").replace('"mail"', f'"{self.label}"')
-        module, producer, test, _ = re.findall(r"(?s)```py\n(.*?)```", page)
+        module, producer, many, test, _ = re.findall(r"(?s)```py\n(.*?)```", page)
         command = re.search(r"(?m)^python (-m ftqueue work .*)$", page)[1]
         with tempfile.TemporaryDirectory() as directory:
             Path(directory, "shop.py").write_text(module)
@@ -169,3 +212,6 @@ class TasksTest(WithNodes):
                     first = ".* INFO ftqueue: the worker has changed queue .* to 1:00:00\n" if words == command else ""
                     self.assertRegex(worker.stderr.read(), f"^{first}.* INFO ftqueue: the worker takes jobs from {self.label}\n$")
                 self.assertEqual((printed, worker.returncode), ("sent order 7\n", 0))
+            self.client.destroy(self.label)
+            subprocess.run([sys.executable, "-c", many], check=True, timeout=LIMIT, **where)
+        self.assertEqual([json.loads(each.body)["args"] for each in self.client.items(self.label)], [[n] for n in range(5000)])

@@ -1,5 +1,6 @@
 """The backend of django.tasks on real nodes, PostgreSQL and MySQL. DjangoIT starts those."""
 
+import asyncio
 import json
 import os
 import re
@@ -100,6 +101,8 @@ class BackendTest(WithQueues):
         self.assertEqual((read.args, read.kwargs, read.attempts, read.errors), ([1], {"b": 2}, 1, []))
         self.assertLessEqual(read.enqueued_at, read.finished_at)
         self.assertRaises(TaskResultMismatch, add.get_result, results[1].id)
+        with mock.patch.object(Backend, "get_result", side_effect=AssertionError("it blocks a thread")):
+            self.assertEqual(asyncio.run(add.aget_result(results[0].id)), read)
 
     def test_a_failure_is_retried_and_has_its_class(self):
         result, ends = flaky.enqueue(3), self.listen(task_finished)

@@ -5,6 +5,7 @@ import unittest
 from unittest import mock
 
 from ftqueue import MissingRight, Reason, RejectedError, commands
+from ftqueue._connection._forms import finished
 from ftqueue._wire import _codes, _details
 from ftqueue._wire._codec import frame, sized
 from ftqueue._worker._once import stored
@@ -60,7 +61,7 @@ class CodesTest(unittest.TestCase):
 
     def test_the_sweep_takes_no_job_for_ended_for_a_new_reason(self):
         cluster = mock.Mock(**{"_execute.side_effect": RejectedError(Reason.UNKNOWN, "new")})
-        self.assertRaises(RejectedError, stored._will_run, cluster, mock.Mock(job="1-1@1 q"))
+        self.assertRaises(RejectedError, finished, stored._will_run(cluster, mock.Mock(job="1-1@1 q"), False))
 
 
 class ConnectionTest(WithFakeNodes):

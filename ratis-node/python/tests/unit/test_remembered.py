@@ -3,10 +3,18 @@
 import unittest
 
 from ftqueue import Lease, Pushed, PushedCall, commands, testing
+from ftqueue._connection._forms import finished
 from ftqueue._worker._remembered import RememberedCalls, call_of
 from ftqueue._worker._run import run_of
 
 PUSH = commands.push("q", "a", ids=True)
+
+
+def push_with(calls, call, execute):
+    async def send(command):
+        return execute(command)
+
+    return finished(calls.push(call, PUSH, send))
 
 
 class RememberedTest(unittest.TestCase):
@@ -17,7 +25,7 @@ class RememberedTest(unittest.TestCase):
 
         def handle(item):
             def push():
-                return run_of(item).calls.push(call_of("q", b"a", {"delay": item.deliveries}), PUSH, store).ids[0]
+                return push_with(run_of(item).calls, call_of("q", b"a", {"delay": item.deliveries}), store).ids[0]
 
             item.step("first", push)
             ids.append([push() for _ in range(1 + item.deliveries)])
@@ -39,13 +47,13 @@ class RememberedTest(unittest.TestCase):
             calls.checkpoint_is_stored("in flight")
 
         calls, digests, meanwhile = RememberedCalls(Lease(1, 1, 1), None), [], both
-        calls.push(b"a", PUSH, store)
+        push_with(calls, b"a", store)
         meanwhile = int
         calls.checkpoint_begins("slow")
-        calls.push(b"a", PUSH, store)
+        push_with(calls, b"a", store)
         calls.checkpoint_is_stored("slow")
-        self.assertRaises(ZeroDivisionError, calls.push, b"a", PUSH, lambda command: digests.append(command.encoded) or 1 / 0)
-        calls.push(b"a", PUSH, store)
+        self.assertRaises(ZeroDivisionError, push_with, calls, b"a", lambda command: digests.append(command.encoded) or 1 / 0)
+        push_with(calls, b"a", store)
         both()
-        calls.push(b"a", PUSH, store)
+        push_with(calls, b"a", store)
         self.assertEqual([digests.index(each) for each in digests], [0, 1, 2, 2, 0])

@@ -7,8 +7,10 @@ import os
 import sys
 import threading
 import traceback
+import weakref
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine
+from concurrent.futures import Future
 from contextlib import suppress
 from functools import partial
 from typing import Any, NamedTuple, TypeVar
@@ -22,6 +24,7 @@ from . import _green
 from ._dispatcher import Dispatcher
 from ._end_reads import EndReads
 from ._failures import describe, is_ours
+from ._forms import finished, result_of
 from ._heartbeats import Heartbeats
 from ._link import ClientLoop
 from ._session import Callback, Request
@@ -110,7 +113,7 @@ class _Spawned(NamedTuple):
 
 
 class Engine:
-    """Any thread may call `submit`, `spawn`, `wait_for_items`, `post` and the two closes. The rest is for its own thread."""
+    """Any thread may call `submit`, `spawn`, `wait_for_items`, `post` and the closes. The rest is for its own thread."""
 
     def __init__(self, settings: Settings) -> None:
         self.pid, self.tls = os.getpid(), settings.tls
@@ -129,6 +132,8 @@ class Engine:
         self._lock = threading.RLock()
         self._closing = self._flushing = False
         self.thread = threading.Thread(target=self._run, name="ftqueue", daemon=True)
+        self._ended: Future[None] = Future()
+        self._ended.set_running_or_notify_cancel()
         _running.add(self)
         # The children of multiprocessing do not run atexit.
         multiprocessing = sys.modules.get("multiprocessing.util")
@@ -190,11 +195,18 @@ class Engine:
 
     def close(self) -> None:
         """Like `begin_close`, and waits for the end."""
+        finished(self.closed(suspends=False))
+
+    async def closed(self, suspends: bool) -> None:
+        """Both forms of `close`."""
         self.begin_close()
         if os.getpid() == self.pid and threading.current_thread() is not self.thread:
             pending = -1
             while self.thread.is_alive() and pending != (pending := self.dispatcher.pending()):
-                self.thread.join(6 * _CLOSE_SECONDS)
+                with suppress(asyncio.TimeoutError):
+                    if suspends:
+                        await result_of(self._ended, 6 * _CLOSE_SECONDS, suspends)
+                    self.thread.join(6 * _CLOSE_SECONDS)
             if self.thread.is_alive():
                 log.warning("close does not wait for %d requests, since a callback blocks the client's thread", pending)
 
@@ -228,6 +240,7 @@ class Engine:
         _running.discard(self)
         if self._finalizer:
             self._finalizer.cancel()
+        self._ended.set_result(None)
 
     def _on_exception(self, loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
         """Ends the engine if one of its own callbacks has raised, since that may have kept a deadline or an answer."""
@@ -310,6 +323,39 @@ class Engine:
         if not self._flushing:
             self._flushing = True
             self.loop.call_soon(flush)
+
+
+class Engines:
+    """One engine for each process that uses a client. Clients that share this have one connection and session. Thread-safe."""
+
+    def __init__(self, settings: Settings) -> None:
+        self.settings = settings
+        self._by_pid: dict[int, Engine] = {}
+        self._closed = False
+
+    def own(self) -> Engine:
+        """Returns the engine of this process, and starts one if it has none that is usable."""
+        former = self._by_pid.get(os.getpid())
+        if former and former.is_usable():
+            return former
+        if self._closed:
+            raise UnavailableError("the client is closed")
+        if former and self._by_pid.get(former.pid) is former:
+            self._by_pid.pop(former.pid, former).begin_close()
+        # No lock: another thread could hold it during a fork.
+        new = Engine(self.settings)
+        engine = self._by_pid.setdefault(new.pid, new)
+        if engine is new:
+            # At exit the engine closes itself, after the program's own exit handlers.
+            weakref.finalize(self, engine.begin_close).atexit = False  # type: ignore[misc]
+        else:
+            new.begin_close()
+        return engine
+
+    async def close(self, suspends: bool) -> None:
+        self._closed = True
+        if engine := self._by_pid.get(os.getpid()):
+            await engine.closed(suspends)
 
 
 #: This also keeps the parent's engines alive in a forked child, where their destructors would touch the parent's connections.

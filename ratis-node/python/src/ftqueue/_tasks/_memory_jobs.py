@@ -1,5 +1,6 @@
 """Stands in for the cluster in a test of tasks. It has no clock and no retries."""
 
+import asyncio
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
@@ -64,12 +65,14 @@ class MemoryJobs:
             count += 1
         return count
 
-    def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None = None) -> Pushed:
+    async def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None, suspends: bool) -> Pushed:
         """Checks the options as the client does, and honours unique keys. A running job remembers the push as this `call`."""
+
+        async def store(_: object) -> Pushed:
+            return self._store(queue, body, options)
+
         push, run = commands.push(queue, body, ids=True, **options), current_run()
-        if call and run and run.is_here and not run.cluster:
-            return run.calls.push(call, push, lambda _: self._store(queue, body, options))
-        return self._store(queue, body, options)
+        return await (run.calls.push(call, push, store) if call and run and run.is_here and not run.cluster else store(push))
 
     def prepare_row(self, item: WorkItem, queue: str) -> None:
         """There are no queues to create."""
@@ -87,15 +90,15 @@ class MemoryJobs:
             self._items[id], self._waiting[id] = _ready(id, queue, body, options), options
             return Pushed(True, len(self._waiting), (id,))
 
-    def status(self, queue: str, id: str, wait: Duration) -> QueuedItem:
-        """A wait runs the jobs, as a worker would meanwhile."""
+    async def status(self, queue: str, id: str, wait: Duration, suspends: bool) -> QueuedItem:
+        """A wait runs the jobs, as a worker would meanwhile. They may block, so a task lets a thread run them."""
         if id not in self._items:
             raise RejectedError(Reason.NO_SUCH_ITEM, f"there is no item {id}")
         if wait and id in self._waiting:
-            self.run()
+            await asyncio.to_thread(self.run) if suspends else self.run()
         return self._items[id]
 
-    def cancel(self, queue: str, id: str) -> ItemState | None:
+    async def cancel(self, queue: str, id: str, suspends: bool) -> ItemState | None:
         """Returns the state that the job had, as `Client.cancel` does."""
         with self._lock:
             item = self._items.get(id)
@@ -122,7 +125,7 @@ class MemoryJobs:
                 # Otherwise the batch is blocked for good, since nothing is retried.
                 if always or counts["failed"] == "0":
                     del self._follow_ups[name]
-                    self.push(queue, body, {"attributes": counts, "group": group})
+                    self._store(queue, body, {"attributes": counts, "group": group})
             if not self._waiting:
                 return None
             del self._waiting[id := next(iter(self._waiting))]

@@ -12,6 +12,7 @@ from functools import partial
 from typing import Any, TypeVar
 
 from .. import commands
+from .._connection._forms import execute
 from .._connection._settings import resolve
 from .._worker import _remembered
 from .._worker._handlers import stop_signals
@@ -65,10 +66,12 @@ class TaskQueues:
         run = current_run()
         return run if run and run.cluster and _remembered.is_cluster_of(run, self.client) else None
 
-    def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None = None) -> Pushed:
+    async def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None, suspends: bool) -> Pushed:
         """A running job remembers the push as this `call`."""
-        push, send = commands.push(queue, body, ids=True, **options), partial(self._send, queue)
-        return run.calls.push(call, push, send) if call and (run := self.running_job()) and run.is_here else send(push)
+        push = commands.push(queue, body, ids=True, **options)
+        if call and (run := self.running_job()) and run.is_here:
+            return await run.calls.push(call, push, partial(self._send, queue, suspends))
+        return await self._send(queue, suspends, push)
 
     def prepare_row(self, item: WorkItem, queue: str) -> None:
         """Is called before a push in `once`. A relay creates no queue, and serves only the cluster of its worker."""
@@ -80,15 +83,16 @@ class TaskQueues:
             self._create_if_missing(queue)
             self._existing.add(queue)
 
-    def status(self, queue: str, id: str, wait: Duration) -> QueuedItem:
-        return self.client.status(queue, id, wait=wait)
+    async def status(self, queue: str, id: str, wait: Duration, suspends: bool) -> QueuedItem:
+        client = self.client
+        return await client._async.status(queue, id, wait=wait) if suspends else client.status(queue, id, wait=wait)
 
-    def cancel(self, queue: str, id: str) -> ItemState | None:
+    async def cancel(self, queue: str, id: str, suspends: bool) -> ItemState | None:
         """Sets `keep_done` if no worker has done so yet, since the job would otherwise leave no record."""
         with suppress(RejectedError):  # The right `read` is optional.
-            if self._keep_done and not self.client.details(queue).settings.keep_done:
-                self.client.configure(queue, keep_done=self._keep_done)
-        return self.client.cancel(queue, id)[0]
+            if self._keep_done and not (await execute(self.client, commands.details(queue), suspends)).settings.keep_done:
+                await execute(self.client, commands.configure(queue, keep_done=self._keep_done), suspends)
+        return (await execute(self.client, commands.cancel(queue, id), suspends))[0]
 
     def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None, always: bool = False) -> None:
         self._create_if_missing(queue)
@@ -134,14 +138,14 @@ class TaskQueues:
             raise failures[0]
         return True
 
-    def _send(self, queue: str, push: Command[T]) -> T:
+    async def _send(self, queue: str, suspends: bool, push: Command[T]) -> T:
         try:
-            return self.client._execute(push)
+            return await execute(self.client, push, suspends)
         except RejectedError as error:
             if error.reason is not Reason.NO_SUCH_QUEUE:
                 raise
-        self.client.create(queue)
-        return self.client._execute(push)
+        await execute(self.client, commands.create(queue), suspends)
+        return await execute(self.client, push, suspends)
 
     def _await_level(self, is_stopped: Callable[[], bool]) -> None:
         level = LevelWait(engine := self.client._engine())

@@ -3,7 +3,7 @@
 import inspect
 import logging
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, TypeVar
@@ -41,12 +41,13 @@ def around_push(hook: H, /) -> H:
     return hook
 
 
-@contextmanager
-def pushing(deferred: bool, /, queue: Any, *items: Any, **options: Any) -> Iterator[dict[str, Any]]:
+def pushing(deferred: bool, /, queue: Any, *items: Any, **options: Any) -> AbstractContextManager[dict[str, Any]]:
     """Runs a block within the hooks. Takes the arguments of `commands.push`, and yields its options with their attributes."""
-    if not hooks:
-        yield options
-        return
+    return _within_hooks(deferred, queue, items, options) if hooks else nullcontext(options)
+
+
+@contextmanager
+def _within_hooks(deferred: bool, queue: Any, items: tuple[Any, ...], options: dict[str, Any]) -> Iterator[dict[str, Any]]:
     commands.push(queue, *items, **options)
     push, failure = OutgoingPush(queue, dict(options.get("attributes") or {}), deferred), None
     with ExitStack() as stack:

@@ -99,6 +99,8 @@ async def _awaited(result: object) -> object:
     while True:
         if inspect.isawaitable(result):
             result = await result
+        elif isinstance(result, Future):
+            result = await asyncio.shield(asyncio.wrap_future(result))
         elif wait := _waiter(result):
             result = await asyncio.to_thread(wait)
         else:

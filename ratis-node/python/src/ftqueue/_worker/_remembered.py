@@ -7,7 +7,7 @@ twice between two checkpoints would lose a push. So a call is counted from 1 aga
 import hashlib
 import threading
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from .. import commands
@@ -16,6 +16,7 @@ from ..items import Lease, Pushed, PushedCall
 
 #: Stands in for the cluster in a test: the reply to each call and occurrence.
 Memory = dict[tuple[bytes, int], Pushed]
+Execute = Callable[[Command[Any]], Awaitable[Any]]
 
 
 def call_of(queue: Queue, body: bytes, options: Mapping[str, Any]) -> bytes:
@@ -41,7 +42,7 @@ class RememberedCalls:
         self._before_checkpoints: dict[object, set[bytes]] = {}
         self.skipped = 0
 
-    def push(self, call: bytes, push: Command[Pushed], execute: Callable[[Command[Any]], Any]) -> Pushed:
+    async def push(self, call: bytes, push: Command[Pushed], execute: Execute) -> Pushed:
         """Has `execute` send a push with ids, and raises what that raises. A skipped call returns the ids of the first."""
         call = hashlib.sha256(call).digest()
         with self._lock:
@@ -51,7 +52,7 @@ class RememberedCalls:
                 complete.discard(call)
         reply: PushedCall | None = None
         try:
-            reply = self._send(call, occurrence, push, execute)
+            reply = await self._send(call, occurrence, push, execute)
             return reply.pushed._replace(stored=True) if reply.skipped else reply.pushed
         finally:
             with self._lock:
@@ -60,12 +61,12 @@ class RememberedCalls:
                 if not reply and self._counts[call] == occurrence:
                     self._counts[call] -= 1
 
-    def _send(self, call: bytes, occurrence: int, push: Command[Pushed], execute: Callable[[Command[Any]], Any]) -> PushedCall:
+    async def _send(self, call: bytes, occurrence: int, push: Command[Pushed], execute: Execute) -> PushedCall:
         if self._memory is None:
-            reply: PushedCall = execute(commands.push_remembered(self._lease, call, push, occurrence=occurrence))
+            reply: PushedCall = await execute(commands.push_remembered(self._lease, call, push, occurrence=occurrence))
             return reply
         if not (skipped := (call, occurrence) in self._memory):
-            self._memory[call, occurrence] = execute(push)
+            self._memory[call, occurrence] = await execute(push)
         return PushedCall(self._memory[call, occurrence], skipped, True)
 
     def checkpoint_begins(self, token: object) -> None:

@@ -23,6 +23,7 @@ from typing import Any, NamedTuple, NoReturn, Protocol, TypeVar
 
 from .. import commands
 from .._connection._failures import MisuseError
+from .._connection._forms import BothForms
 from .._outbox.tables import Outbox
 from .._wire import _checkpoints, _task_bodies
 from ..commands import Command
@@ -59,12 +60,10 @@ class State(IntEnum):
     SETTLED = auto()
 
 
-class Cluster(Protocol):
+class Cluster(BothForms, Protocol):
     """A blocking `Client`."""
 
     def submit(self, command: Command[T]) -> Future[T]: ...
-
-    def _execute(self, command: Command[T]) -> T: ...
 
 
 class FailureHolder(Protocol):

@@ -12,6 +12,7 @@ from concurrent.futures import Future
 from typing import Any
 
 from .. import commands
+from .._connection._forms import finished
 from .._wire import _checkpoints, _task_bodies, _tracing
 from .._wire._pushes import overtaken_batch
 from ..errors import JobInterrupted, PermanentFailureError
@@ -107,13 +108,7 @@ class Steps:
         return self._run_here(checkpoint_or_step())
 
     def _run_here(self, work: Coroutine[Any, Any, Any]) -> Any:
-        if self._is_async():
-            return work
-        try:
-            work.send(None)
-        except StopIteration as end:
-            return end.value
-        raise AssertionError("a blocking call has suspended")
+        return work if self._is_async() else finished(work)
 
     async def _checkpoint(self, name: str, value: bytes) -> None:
         if self._run.unstarted and self._is_async():

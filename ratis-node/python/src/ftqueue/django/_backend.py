@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from asgiref.sync import sync_to_async
 from django.apps import apps
 from django.core import checks
 from django.db import DEFAULT_DB_ALIAS, connections
@@ -19,6 +20,7 @@ from django.tasks.signals import task_enqueued
 from django.utils import timezone
 
 from .. import commands
+from .._connection._forms import execute, finished
 from .._tasks._task_queues import item_in_once
 from .._wire import _push_hooks
 from .._wire._task_bodies import Call, task_of
@@ -106,7 +108,7 @@ class Backend(BaseTaskBackend):
             is_call = in_job and is_remembered(task)
             remembered = _remembered.call_of(queue, _values.for_body(call).encode(), options) if is_call else None
             with _push_hooks.pushing(False, queue, body, **options) as options:
-                _results.update(result, id=cluster.push(queue, body, options, remembered).ids[0])
+                _results.update(result, id=finished(cluster.push(queue, body, options, remembered, suspends=False)).ids[0])
             self._enqueued(result, now)
         return result
 
@@ -117,7 +119,8 @@ class Backend(BaseTaskBackend):
     def _push_after_commit(self, result: TaskResult, body: bytes, options: Mapping[str, Any], at: datetime.datetime) -> None:
         """Serves only `OUTBOX: False`. Raises only if the later pushes would wait for the cluster in vain."""
         try:
-            _results.update(result, id=self.settings.cluster.push(result.task.queue_name, body, options).ids[0])
+            pushed = finished(self.settings.cluster.push(result.task.queue_name, body, options, None, suspends=False))
+            _results.update(result, id=pushed.ids[0])
         except RejectedError as error:
             if error.reason.retryable:
                 raise
@@ -132,16 +135,24 @@ class Backend(BaseTaskBackend):
 
     def get_result(self, result_id: str) -> TaskResult:
         """Raises TaskResultDoesNotExist with the cause, or NotImplementedError with `OUTBOX: True`."""
+        return finished(self._result(result_id, suspends=False))
+
+    async def aget_result(self, result_id: str) -> TaskResult:
+        """As `get_result`. Only an import of the tasks needs Django's thread."""
+        return await self._result(result_id, suspends=True)
+
+    async def _result(self, result_id: str, suspends: bool) -> TaskResult:
         if self.settings.outbox:
             raise NotImplementedError("results cannot be read with the option OUTBOX; have the task save its outcome in a model")
-        if not (item := self._status(result_id)):
+        if not (item := await self._status(result_id, suspends)):
             raise TaskResultDoesNotExist(f"job {result_id} is no longer kept; set the option KEEP_DONE, or a longer one")
         try:
             call = _values.call_of(item.body)
         except PermanentFailureError:
             raise TaskResultDoesNotExist(f"item {item.id} is not a task, or too large to be read with its result") from None
         if not _registry.find(call.task):
-            _registry.discover(self.settings.imports)
+            discover = partial(_registry.discover, self.settings.imports)
+            await sync_to_async(discover)() if suspends else discover()
         task = _registry.find(call.task)
         queue = item.failure.queue if item.state == "dead" and item.failure else item.queue
         if not task or (self.queues and queue not in self.queues):
@@ -162,13 +173,13 @@ class Backend(BaseTaskBackend):
 
     def _unless_ended(self, id: str) -> QueuedItem | None:
         """Returns None for a job that has ended. An id can be guessed, so it must name a task of ours."""
-        if not (item := self._status(id)) or item.state in ("done", "cancelled", "dead"):
+        if not (item := finished(self._status(id, suspends=False))) or item.state in ("done", "cancelled", "dead"):
             return None
         if not task_of(item.body) or (self.queues and item.queue not in self.queues):
             raise TaskResultDoesNotExist(f"item {item.id} is not a task of backend {self.alias!r}")
         return item
 
-    def _status(self, id: str) -> QueuedItem | None:
+    async def _status(self, id: str, suspends: bool) -> QueuedItem | None:
         """Returns None for a job that has ended and is no longer kept."""
         if str(id).startswith(_UNCOMMITTED):
             raise TaskResultDoesNotExist(f"this id was read before the commit, and never names a job; {_READ_LATER}")
@@ -182,7 +193,7 @@ class Backend(BaseTaskBackend):
             raise TaskResultDoesNotExist(f"{str(id)[:40]!r} is not the id of a job") from None
         try:
             # An id begins with that of its queue.
-            return self.client.status(int(id.partition("-")[0]), id)
+            return await execute(self.client, commands.status(int(id.partition("-")[0]), id), suspends)
         except RejectedError as error:
             if isinstance(error.detail, Moved):
                 raise TaskResultDoesNotExist(f"job {id} was moved to another queue, where it can still run") from None

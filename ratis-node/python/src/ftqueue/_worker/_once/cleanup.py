@@ -12,11 +12,12 @@ from weakref import WeakKeyDictionary
 
 from ... import commands
 from ..._connection._failures import describe
+from ..._connection._forms import result_of
 from ...errors import Moved, Reason, RejectedError
 from ...records import QueuedItem
 from .._run import Cluster, Run
 from . import stored
-from .database import Database, blocking
+from .database import Database
 from .dialects import MYSQL
 from .row import CHECKS_PER_KEEP, CLUSTER, Change, change_rows, lines_of
 
@@ -48,7 +49,7 @@ class Cleanup:
         """Returns the number that tells the run's cluster, also after a restore, from all others."""
         assert run.cluster
         if not (known := self._set_ids.get(run.cluster)) or known[1] != run.lease_from:
-            known = self._set_ids[run.cluster] = await blocking(suspends, stored.read_set_id, run.cluster), run.lease_from
+            known = self._set_ids[run.cluster] = await stored.read_set_id(run.cluster, suspends), run.lease_from
         return known[0]
 
     async def run_if_due(self, database: Database, cluster: Cluster, set_id: int, keep_millis: int) -> None:
@@ -78,7 +79,7 @@ class Cleanup:
         jobs = dict.fromkeys(line for row in rows for line in lines_of(row[2]))
         # The jobs of another cluster may still run.
         over = {line: line.startswith(own) for line in jobs if line.startswith(CLUSTER)}
-        over |= await blocking(database.is_async, self._ask, cluster, [line for line in jobs if line not in over])
+        over |= await self._ask(cluster, [line for line in jobs if line not in over], database.is_async)
         now = int(rows[0][4])
         changes = []
         for key, name, lines, ended, _ in rows:
@@ -95,7 +96,7 @@ class Cleanup:
         changed = await change_rows(database, changes, -(2**62), now)
         return len(rows) == _ROUND_ROWS and changed >= _ROUND_ROWS / 2
 
-    def _ask(self, cluster: Cluster, jobs: Iterable[str]) -> dict[str, bool]:
+    async def _ask(self, cluster: Cluster, jobs: Iterable[str], suspends: bool) -> dict[str, bool]:
         """Returns whether each job is over. Leaves out those for which the time was too short."""
         over: dict[str, bool] = {}
         asked: deque[tuple[str, Future[QueuedItem]]] = deque()
@@ -105,14 +106,14 @@ class Cleanup:
                 job = left.popleft()
                 asked.append((job, _status(cluster, job)))
             job, answer = asked.popleft()
-            over[job] = self._is_over(job, answer)
+            over[job] = await self._is_over(job, answer, suspends)
             if time.monotonic() > deadline:
                 left.clear()
         return over
 
-    def _is_over(self, job: str, answer: Future[QueuedItem]) -> bool:
+    async def _is_over(self, job: str, answer: Future[QueuedItem], suspends: bool) -> bool:
         try:
-            item = answer.result(_ASKING_SECONDS)
+            item = await result_of(answer, _ASKING_SECONDS, suspends)
         except RejectedError as error:
             if error.reason in _UNKNOWABLE:
                 self._warn(f"the cleanup needs the right 'read' on the jobs' queues: {error}")

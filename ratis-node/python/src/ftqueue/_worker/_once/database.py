@@ -1,17 +1,14 @@
 """What `once` needs of a connection, whichever library it is from."""
 
-import asyncio
 import inspect
 import logging
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterator, Sequence
 from contextlib import AbstractContextManager, asynccontextmanager, nullcontext
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from ..._outbox.drivers import is_a, listening
 from .dialects import POSTGRESQL, Dialect
-
-T = TypeVar("T")
 
 log = logging.getLogger("ftqueue")
 
@@ -110,11 +107,6 @@ class Database(ABC):
         # A cancelled wait for the standby has no code of its own. Any other warning costs one delivery, and no second effect.
         if warnings:
             raise RuntimeError(f"the synchronous standby may lack this commit, so the job must run again: {warnings[0]}")
-
-
-async def blocking(suspends: bool, call: Callable[..., T], *arguments: Any) -> T:
-    """Makes a call that waits for the cluster."""
-    return await asyncio.to_thread(call, *arguments) if suspends else call(*arguments)
 
 
 async def resolved(result: Any) -> Any:

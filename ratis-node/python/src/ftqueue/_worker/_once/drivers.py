@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 from ..._connection._failures import MisuseError
+from ..._connection._forms import finished
 from ..._outbox.drivers import DB_API, is_a, unprepared, with_marks
 from . import dialects
 from .database import Answer, Database, resolved
@@ -28,14 +29,7 @@ def is_async(source: Any) -> bool:
 
 def finish(source: Any, work: Coroutine[Any, Any, Any]) -> Any:
     """Returns the result of work on a blocking connection, which never suspends. For an async one, returns the work itself."""
-    if is_async(source):
-        return work
-    try:
-        work.send(None)
-    except StopIteration as end:
-        return end.value
-    work.close()
-    raise TypeError("a blocking connection has returned something to await")
+    return work if is_async(source) else finished(work)
 
 
 @asynccontextmanager

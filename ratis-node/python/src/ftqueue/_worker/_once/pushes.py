@@ -7,11 +7,12 @@ A hook after the commit is too late for a row. Its pushes are sent before the ca
 import logging
 import secrets
 import threading
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, nullcontext
 from functools import partial
 from typing import Any
 
+from ..._connection._forms import execute
 from ..._outbox import rows
 from ..._outbox.tables import Outbox
 from ..._wire import _pushes, _tracing
@@ -19,9 +20,10 @@ from ...commands import Command
 from ...errors import FtqError
 from ...items import Pushed
 from .. import _django_transactions
+from .._remembered import Execute
 from .._run import Run, open_once
 from . import dialects, drivers, interception, relays
-from .database import Database, blocking
+from .database import Database
 
 #: A test needs no outbox. This table only tells which of its pushes a savepoint has dropped.
 _IN_A_TEST = "CREATE TEMPORARY TABLE IF NOT EXISTS ftq_pushed (number BIGINT)"
@@ -149,16 +151,16 @@ class Pushes:
         if with_hooks and self._has_returned:
             late = self._waiting + _django_transactions.not_rolled_back(self._of_hooks)
             if late:
-                await blocking(self._database.is_async, _send, self.run, repr(effect).encode(), late)
+                await _send(self.run, repr(effect).encode(), late, self._database.is_async)
 
 
-def _send(run: Run, effect: bytes, commands: list[Command[Any]]) -> None:
+async def _send(run: Run, effect: bytes, commands: list[Command[Any]], suspends: bool) -> None:
     """A retry may skip the hook. So what cannot be sent now stays with the run, whose acknowledgement waits for the cluster."""
     try:
         while commands and (push := _pushes.read_push(commands[0].encoded)):
-            execute: Callable[[Command[Any]], Any] = run.cluster._execute if run.cluster else partial(_store, run, commands[0])
+            send: Execute = partial(execute, run.cluster, suspends=suspends) if run.cluster else partial(_store, run, commands[0])
             plain = _pushes.read_push(_tracing.untraced(commands[0]).encoded) or push
-            run.calls.push(effect + plain.with_ids(timed=False).encoded, push.with_ids(), execute)
+            await run.calls.push(effect + plain.with_ids(timed=False).encoded, push.with_ids(), send)
             del commands[0]
     except FtqError as error:
         log.warning("a push of a hook of once waits for the next checkpoint or the end of item %s: %s", run.id, error)
@@ -166,7 +168,7 @@ def _send(run: Run, effect: bytes, commands: list[Command[Any]]) -> None:
         run.add(command)
 
 
-def _store(run: Run, command: Command[Any], with_ids: object) -> Pushed:
+async def _store(run: Run, command: Command[Any], with_ids: object) -> Pushed:
     assert run.policy.store
     run.policy.store(command)
     return Pushed(True, 0)

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from concurrent.futures import Future, wait
 from contextlib import suppress
 from functools import partial
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 from weakref import WeakKeyDictionary
 
 from ..._connection._failures import NoRelayError
@@ -17,9 +17,11 @@ from ..._outbox.drivers import text_of
 from ..._outbox.tables import Outbox
 from .._run import Cluster, Run
 from . import stored
-from .database import Database, blocking
+from .database import Database
 from .known import Listing
 from .sources import Source
+
+T = TypeVar("T")
 
 #: A call trusts an earlier one's answer to "does a relay serve this database?" for so long.
 _SERVED_SECONDS = 10
@@ -153,6 +155,11 @@ def relayed(found: Outbox, patiently: bool) -> tuple[Outbox, bool]:
     return (outbox := relay.resolved(found)), relay.is_relayed_here(outbox)
 
 
+async def _blocking(suspends: bool, call: Callable[..., T], *arguments: Any) -> T:
+    """Makes a call of the relays, which block in their database drivers."""
+    return await asyncio.to_thread(call, *arguments) if suspends else call(*arguments)
+
+
 async def outbox_of(run: Run, database: Database, place: object) -> Outbox:
     """Is called inside a transaction. Raises NoRelayError unless a relay is known to serve its database."""
     assert run.cluster
@@ -166,11 +173,11 @@ async def outbox_of(run: Run, database: Database, place: object) -> Outbox:
         return known[0]
     found = place if isinstance(place, Outbox) else await find()
     for patiently in (False, True):
-        outbox, is_served = await blocking(database.is_async, relayed, found, patiently)
+        outbox, is_served = await _blocking(database.is_async, relayed, found, patiently)
         if not is_served and run.relayed_by_worker:
-            outbox, is_served = await blocking(database.is_async, run.relayed_by_worker, found, patiently)
+            outbox, is_served = await _blocking(database.is_async, run.relayed_by_worker, found, patiently)
         for (label,) in (await database.execute(outbox.checkpoint_query)).rows if outbox.schema and not is_served else ():
-            is_served = await blocking(database.is_async, relay.is_running, run.cluster, text_of(label))
+            is_served = await _blocking(database.is_async, relay.is_running, run.cluster, text_of(label))
         if is_served:
             served[place] = outbox, time.monotonic() + _SERVED_SECONDS
             return outbox

@@ -20,6 +20,7 @@ from urllib.parse import unquote_plus
 
 from ... import commands
 from ..._connection._failures import describe
+from ..._connection._forms import execute
 from ..._outbox.drivers import text_of
 from ..._wire import _checkpoints, _pushes, _replies
 from ..._wire._codec import MALFORMED, Reader, sized
@@ -28,7 +29,7 @@ from ...errors import FtqError, Moved, Reason, RejectedError
 from .._messages import Save
 from .._run import Cluster, Run
 from . import dialects, drivers, outcome, schemas
-from .database import Database, blocking
+from .database import Database
 from .outcome import Outcome
 from .row import CHECKS_PER_KEEP, Change, change_rows
 from .sources import Source
@@ -76,10 +77,10 @@ def _guard(serial: int, count: int, late: bool) -> Command[bool]:
     return Command(struct.pack(">BQH?", _SEND_ONCE, serial, count, late), _replies.changed)
 
 
-def read_set_id(cluster: Cluster) -> int:
-    """Blocks, and gives the cluster an id if it has none."""
-    while not (set_id := cluster._execute(_report([])).set_id):
-        cluster._execute(_guard(1 + secrets.randbits(62), 0, False))
+async def read_set_id(cluster: Cluster, suspends: bool) -> int:
+    """Gives the cluster an id if it has none."""
+    while not (set_id := (await execute(cluster, _report([]), suspends)).set_id):
+        await execute(cluster, _guard(1 + secrets.randbits(62), 0, False), suspends)
     return set_id
 
 
@@ -183,7 +184,7 @@ async def sweep(database: Database, cluster: Cluster, set_id: int, goes_on: Call
     update, now = f"UPDATE {database.dialect.by_key} SET check_at_ms = ", database.dialect.now
     after, waiting_job = ("", ""), ""
     while goes_on() and (page := await _heads(database, set_id, *after)):
-        report, changes = await blocking(database.is_async, cluster._execute, _report([each.serial for each in page])), []
+        report, changes = await execute(cluster, _report([each.serial for each in page]), database.is_async), []
         if report.set_id != set_id:
             return
         for head, is_sent in zip(page, report.sent, strict=True):
@@ -220,7 +221,7 @@ async def _send_if_ended(database: Database, cluster: Cluster, head: _Head) -> b
     """Returns whether the cluster has the pushes now; None if a restore has dropped their job, so that they may have run."""
     global _warned_at
     try:
-        if will_run := await blocking(database.is_async, _will_run, cluster, head):
+        if will_run := await _will_run(cluster, head, database.is_async):
             return False
         # A commit can be visible before the disk or the standby has it. This one writes, and so waits for both.
         async with database.transaction():
@@ -232,7 +233,7 @@ async def _send_if_ended(database: Database, cluster: Cluster, head: _Head) -> b
                 raise RuntimeError(f"the row {head.name!r} is damaged")
             # A job that may still run keeps the members of its batch.
             steps = [_guard(found.serial, len(found.commands), late=will_run is False), *commands_of(found, None)]
-            await blocking(database.is_async, cluster._execute, commands.transaction(steps))
+            await execute(cluster, commands.transaction(steps), database.is_async)
     except (RejectedError, RuntimeError, ValueError) as error:
         if isinstance(error, RejectedError) and error.reason is Reason.NO_SUCH_ITEM:
             return None
@@ -243,15 +244,12 @@ async def _send_if_ended(database: Database, cluster: Cluster, head: _Head) -> b
     return True
 
 
-def _will_run(cluster: Cluster, head: _Head) -> bool | None:
+async def _will_run(cluster: Cluster, head: _Head, suspends: bool) -> bool | None:
     """Returns None if that has been unknown for too long."""
     key, _, queue = head.job.partition("\n")[0].partition(" ")
     try:
-        return cluster._execute(commands.status(unquote_plus(queue), key.partition("@")[0])).state not in (
-            "done",
-            "cancelled",
-            "dead",
-        )
+        job = await execute(cluster, commands.status(unquote_plus(queue), key.partition("@")[0]), suspends)
+        return job.state not in ("done", "cancelled", "dead")
     except RejectedError as error:
         if error.reason is Reason.ACCESS_DENIED or isinstance(error.detail, Moved):
             return head.now - UNCONFIRMED - head.taken_millis < _UNKNOWN_JOB_MILLIS or None
