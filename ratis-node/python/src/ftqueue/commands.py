@@ -518,6 +518,11 @@ def _give_back(item: Item | Lease, how: int, delay: Duration, reason: str, forge
     return Command((b"\x5e" if forget_calls else b"\x13") + _lease(item) + fields, _replies.nothing)
 
 
+def _ahead(take: Command[list[Item]], count: int) -> Command[list[Item]]:
+    """Returns a take whose last `count` items have no free slot yet. The cluster leaves out those that must not wait."""
+    return Command(b"\x5f" + take.encoded[1:] + _count(count), take.decode) if count else take
+
+
 def _telling_death(settlement: Command[None]) -> Command[bool]:
     """Returns a release or a rejection whose reply says whether the item is a dead letter now."""
     return Command(settlement.encoded, lambda reply: any(reply[:1]))

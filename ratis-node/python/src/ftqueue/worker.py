@@ -4,7 +4,7 @@ import asyncio
 import logging
 import math
 import time
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Collection, Coroutine
 from contextlib import suppress
 from functools import partial
 from typing import Any, Protocol
@@ -13,6 +13,7 @@ from . import commands
 from ._connection._engine import Engine, ItemWait, complete
 from ._connection._failures import DescribedError, describe
 from ._worker import _clock, _deaths, _held_group, _left_jobs, _presence
+from ._worker._ahead import JobsAhead
 from ._worker._causes import TakenBackError
 from ._worker._excuses import uncounted_deliveries
 from ._worker._held_takes import HoldingWait, TakeSession
@@ -42,6 +43,8 @@ _EXPIRY_STOP_SECONDS, _EXPIRY_INTERRUPT_SECONDS = 30, 15
 #: With one take at a time, handlers that become free would wait for its answer before theirs is even sent.
 _MOST_TAKES = 4
 _MOST_ACKNOWLEDGEMENTS_AT_ONCE = 256
+#: While jobs wait for a slot, an acknowledgement waits so long for those of the next jobs.
+_GATHER_SECONDS = 0.005
 
 log = logging.getLogger("ftqueue")
 
@@ -70,7 +73,7 @@ class Handlers(Protocol):
 
 
 class Worker:
-    """Takes only as many items as handlers are free, since waiting uses up a lease. Confined to the engine's thread."""
+    """Takes as many items as handlers are free, and any `JobsAhead`. Confined to the engine's thread."""
 
     def __init__(self, engine: Engine, options: WorkOptions, handlers: Handlers, process: ProcessTurns = OF_THIS_PROCESS) -> None:
         self._engine, self._options, self._handlers, self._now = engine, options, handlers, _clock.now
@@ -86,6 +89,8 @@ class Worker:
         self._emptied = self._ever_took = False
         #: Whether the relays have emptied their outboxes since the last job was taken.
         self._has_moved_rows = False
+        # With several queues, jobs of one would pass the priority or the turn of another.
+        self._ahead = JobsAhead(options.application.takes_ahead and options.in_processes and len(options.queues) == 1)
         self._take_session = TakeSession(engine)
         self._level = LevelWait(engine)
         self._left = options.count
@@ -166,7 +171,7 @@ class Worker:
 
     async def _abandon(self) -> None:
         """Ends all requests. What their tasks log comes before the last line of each item, and before the worker's end."""
-        unsettled = [str(run) for run in self._runs if not run.end_is_logged]
+        unsettled = [str(run) for run in (*self._runs, *self._ahead.waiting) if not run.end_is_logged]
         for task in self._tasks:
             task.cancel()
         if self._tasks:
@@ -219,6 +224,8 @@ class Worker:
             for run in self._runs:
                 self._ended(run, TakenBackError("its handler did not finish"))
         self._lone_runs.watch(now)
+        if self._ahead.waiting:
+            self._changed.set()
         elapsed, self._watched_at = now - self._watched_at, now
         blocker = self._handlers.blocker(paused=elapsed > 3 * _TICK_SECONDS) if self._runs else None
         if blocker is None or blocker is not self._blocker:
@@ -293,7 +300,11 @@ class Worker:
 
     async def _take_items(self) -> None:
         """Starts takes, and returns when the last item is settled."""
-        while self._runs or self._takes or (self._left and not self._stopped):
+        while self._runs or self._takes or self._ahead.waiting or (self._left and not self._stopped):
+            if self._ahead.waiting and not self._begin_waiting():
+                await self._give_back(self._ahead.waiting)
+                self._ahead.went_back()
+                continue
             if (lone := self._lone_runs).turn:
                 self._report_if_idle()
             slots = 0 if lone.turn else min(self._options.parallel - self._busy, lone.most_in_a_take)
@@ -309,6 +320,16 @@ class Worker:
             else:
                 self._changed.clear()
                 await self._changed.wait()
+
+    def _begin_waiting(self) -> bool:
+        """Fills the free slots with jobs that were taken ahead. Returns False if those must go back."""
+        ahead = self._ahead
+        is_stale = self._now() > ahead.due_at or ahead.waiting[0].lease_from != self._engine.dispatcher.replacements
+        if is_stale or self._stopped or not self._waiting.open_queues():
+            return False
+        while ahead.waiting and self._busy < self._options.parallel:
+            self._begin(ahead.waiting.popleft())
+        return True
 
     async def _await_level(self) -> None:
         try:
@@ -336,42 +357,47 @@ class Worker:
         options = self._options
         # All items of a take are from one queue.
         count = math.ceil(free / len(queues)) if options.fair else free
-        take = partial(commands.take, queues, count, lease=options.lease, name=options.name)
+        take = partial(commands.take, queues, lease=options.lease, name=options.name)
         alone = len(self._takes) == 1
-        decisive, sent_at = alone and self._must_not_wait(), 0.0
+        decisive, sent_at, ahead = alone and self._must_not_wait(), 0.0, 0
         waits, holding = alone and not decisive, None
         if waits and self._ever_took and not options.until_empty and options.application.holds_takes:
-            holding = HoldingWait(self._engine, queues, self._take_session, take)
+            holding = HoldingWait(self._engine, queues, self._take_session, partial(take, count))
         wait = holding or ItemWait(self._engine, queues, only_while_throttled=decisive)
         if alone:
             self._wait = wait
 
         async def attempt() -> list[Item]:
-            nonlocal sent_at
+            nonlocal sent_at, ahead
             sent_at = self._now() - (self._engine.loop.time() - wait.asleep_at)
             if holding and (held := await holding.held_items()):
+                ahead = 0
                 return held
             sent_at = self._now()
-            return await insist(self._engine, take())
+            ahead = int(min(self._ahead.wanted(sent_at), self._left - count)) if len(self._takes) == 1 else 0
+            # The jobs of a second take could find the slots filled.
+            self._plenty &= not ahead
+            return await insist(self._engine, commands._ahead(take(count + ahead), ahead))
 
         items = await wait.retry(attempt, math.inf if alone else 0, emptied=waits and self._emptied)
         self._left -= len(items)
         self._ever_took |= bool(items)
         self._has_moved_rows &= not items
         self._emptied = len(items) < count or bool(holding and holding.followed_a_push)
-        self._plenty = not self._emptied and not options.fair
         if items and options.fair:
             served = next((each for each in queues if each in (items[0].queue, items[0].lease.queue_id)), queues[0])
             options.queues.remove(served)
             options.queues.append(served)
-        # The lease has run since the take was executed, however late its answer is.
-        extend_at = sent_at + options.lease / 3
         self._last_take += 1
+        runs = [self._run_of(item, sent_at) for item in items]
+        if ahead and len(runs) >= count:
+            self._ahead.add(runs[count:], self._now(), runs[0].extend_at)
+        self._plenty = not (self._emptied or options.fair or self._ahead.waiting or self._ahead.wanted(self._now()))
         if (suspect := self._lone_runs.suspect_among(items)) and not self._stopped:
-            await self._begin_alone(suspect, items, extend_at)
+            await self._begin_alone(next(run for run in runs if run.id == suspect.id), runs)
             return
-        for item in items:
-            self._begin(run_of(WorkItem(**vars(item))), extend_at)
+        for run in runs[:count]:
+            self._begin(run)
         if decisive and not items and not wait.throttled:
             if wait.stall and options.until_empty:
                 raise wait.stall
@@ -383,22 +409,33 @@ class Worker:
             if options.until_empty and not self._failure:
                 await _left_jobs.report(self._engine, queues, wait.pause)
 
-    async def _begin_alone(self, suspect: Item, items: list[Item], extend_at: float) -> None:
-        """Gives back the other items of the take, and also the suspect if another one has the turn."""
-        run, self._plenty = run_of(WorkItem(**vars(suspect))), False
+    def _run_of(self, item: Item, sent_at: float) -> Run:
+        run = run_of(WorkItem(**vars(item)))
+        # The lease has run since the take was executed, however late its answer is.
+        run.extend_at, run.take, run.taken_at = sent_at + self._options.lease / 3, self._last_take, self._now()
+        run.cluster, run.same_group = self._options.cluster, self._options.same_group
         run.lease_from = self._engine.dispatcher.replacements
-        if self._lone_runs.begin_turn(run):
-            items = [each for each in items if each is not suspect]
-            self._hold(run, extend_at)
+        return run
+
+    async def _begin_alone(self, suspect: Run, runs: list[Run]) -> None:
+        """Gives back the other items of the take, and also the suspect if another one has the turn."""
+        self._plenty = False
+        if self._lone_runs.begin_turn(suspect):
+            runs.remove(suspect)
+            self._hold(suspect)
             self._lone_runs.decide()
-        self._left += len(items)
+        await self._give_back(runs)
 
-        async def give_back(item: Item) -> None:
-            # After a refusal its lease is lost, or expires.
-            with suppress(RejectedError):
-                await insist(self._engine, commands.release(item, uncounted=True), run)
+    async def _give_back(self, runs: Collection[Run]) -> None:
+        """Returns items that have not begun, uncounted and without a line in the log."""
 
-        await asyncio.gather(*map(give_back, items))
+        async def give_back(run: Run) -> None:
+            # After a refusal or a close, its lease is lost or expires.
+            with suppress(FtqError):
+                await insist(self._engine, commands.release(run.item, uncounted=True), run)
+
+        self._left += len(runs)
+        await asyncio.gather(*map(give_back, runs))
 
     def _turn_changed(self) -> None:
         # Jobs may have arrived while the worker took none.
@@ -434,16 +471,12 @@ class Worker:
         if self._lone_runs.turn or self._must_not_wait() or not self._waiting.are_open(self._wait.queues):
             self._wait.cancel()
 
-    def _hold(self, run: Run, extend_at: float) -> None:
-        run.extend_at, run.take = extend_at, self._last_take
+    def _hold(self, run: Run) -> None:
         self._busy += 1
         self._runs[run] = None
-        run.cluster = self._options.cluster
-        run.lease_from = self._engine.dispatcher.replacements
-        run.same_group = self._options.same_group
 
-    def _begin(self, run: Run, extend_at: float) -> None:
-        self._hold(run, extend_at)
+    def _begin(self, run: Run) -> None:
+        self._hold(run)
         if self._stopped:
             self._ended(run, TakenBackError("the worker stops"))
         else:
@@ -462,6 +495,7 @@ class Worker:
         self._lone_runs.end_turn(run)
         self._stuck.pop(run, None)
         self._busy -= 1
+        self._ahead.job_ended(raised is None, self._now() - run.taken_at)
         self._changed.set()
         if run.returned_text and run.output.whole.value is None and not self._told_returned:
             self._told_returned = True
@@ -477,6 +511,8 @@ class Worker:
 
     async def _acknowledge_together(self, done: list[Run]) -> None:
         """Settles the items with one transaction. If that is rejected or too large, each item gets an outcome of its own."""
+        if self._ahead.waiting:
+            await asyncio.sleep(_GATHER_SECONDS)
         if done is self._done:
             self._done = []
         if len(done) == 1:

@@ -74,7 +74,8 @@ class WorkerTest(WithEndlessQueue):
         with virtual_clock():
             watched = worker.Worker(engine, worker.WorkOptions("q", print, timeout=100), handlers)
         item = worker.WorkItem(b"", ftqueue.Lease(1, 1, 1), "1-1", "q", 1, {}, None, None)
-        watched._begin(item._run, extend_at=10)
+        item._run.extend_at = 10
+        watched._begin(item._run)
         for second in range(1000):
             watched._watch(second)
         self.assertEqual((engine.heartbeats.send.call_count, item.interrupted), (10, False))

@@ -60,14 +60,15 @@ class TaskWorker:
         With `launch` the process is our command's, and exits with code 7 if its jobs only went back for faults of the worker.
         """
         # A job can go to another queue than that of its task.
-        holds_takes = all(each.limits.max_deliveries != 1 for each in self.tasks)
+        delivers_again = all(each.limits.max_deliveries != 1 for each in self.tasks)
         application = Application(
             self.hooks.around_process,
             self.report_death,
             None if preload else launch,
             launch is not None,
             self.databases,
-            holds_takes,
+            holds_takes=delivers_again,
+            takes_ahead=delivers_again,
         )
         given = {"fair": len(queues) > 1, **given, "_application": application}
         # Not a copy, which would share mutable values such as Sentry's scope. But an initializer sets variables for the jobs.

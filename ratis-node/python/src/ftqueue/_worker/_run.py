@@ -174,6 +174,8 @@ class Run:
 
     # ---- Written by the engine's thread.
     deadline = extend_at = ending_at = math.inf
+    #: When the answer to its take arrived.
+    taken_at = 0.0
     #: Since when its work is not stored.
     started_at = 0.0
     overdue = has_saved = outlasts_cancellation = False

@@ -42,6 +42,8 @@ class Application:
     databases: Listing = given
     #: Whether an idle worker leaves its take with the node. If the worker then freezes, that uses up a delivery.
     holds_takes: bool = True
+    #: Whether jobs may wait for a process. If the worker is then killed, that uses up their first delivery.
+    takes_ahead: bool = False
     #: The worker notes its faults here, and a command chooses its exit code by them.
     faults: DeploymentFaults = field(default_factory=DeploymentFaults)
 

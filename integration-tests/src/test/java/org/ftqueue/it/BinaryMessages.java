@@ -109,6 +109,7 @@ final class BinaryMessages {
                         PushOptions.NONE.withAttribute("a", "b").expiringAfter(9)),
                 new QueueCommand.PushForIds(new QueueCommand.Push(NO_QUEUE, List.of(Item.of(5)))),
                 new QueueCommand.TakeItems(new QueueCommand.Take(List.of(NO_QUEUE), 3, 30_000), "nobody"),
+                new QueueCommand.TakeItems(new QueueCommand.Take(List.of(NO_QUEUE), 3, 30_000), "nobody", 2),
                 new QueueCommand.GiveBack(NO_LEASE, QueueCommand.GiveBack.How.RELEASE, 5, "why"),
                 new QueueCommand.DeleteItems(NO_QUEUE, List.of(ItemId.parse("9-3"))),
                 new QueueCommand.RetryItems(NO_QUEUE, List.of(ItemId.parse("9-3"))),

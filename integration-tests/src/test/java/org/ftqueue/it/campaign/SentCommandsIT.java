@@ -16,6 +16,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.internal.wire.ChatCodec;
+import org.ftqueue.internal.wire.queue.DeliveryOps;
 import org.ftqueue.internal.wire.queue.GroupOps;
 import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.internal.wire.queue.JobOps;
@@ -58,6 +59,9 @@ class SentCommandsIT {
             new Excuse(
                     "It only narrows a command that is sent. The model of the queues and the console's tests send it.",
                     ItemOps.IF_UNCHANGED),
+            new Excuse(
+                    "It is a take that can end early. The model of the queues and Python's workers send it.",
+                    DeliveryOps.TAKE_AHEAD),
             new Excuse("It sets a part of what set-limits sets, which is sent.", ManagementOps.CHANGE_LIMITS),
             new Excuse("The checks of work rely on a key that lasts for the whole history.", PushOps.FORGET_KEY),
             new Excuse(

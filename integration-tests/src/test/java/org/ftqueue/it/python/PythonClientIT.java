@@ -55,6 +55,7 @@ class PythonClientIT {
                 "tests.cluster.test_tasks",
                 "tests.cluster.test_groups",
                 "tests.cluster.test_held_takes",
+                "tests.cluster.test_ahead",
                 "tests.cluster.test_worker");
     }
 

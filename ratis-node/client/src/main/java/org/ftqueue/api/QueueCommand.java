@@ -205,13 +205,23 @@ public sealed interface QueueCommand {
      * A take that answers {@link TakenItem}s, as many as fit one answer with their records.
      *
      * @param worker how the caller is shown as their holder, usually host and process; cut to {@link #MAX_WORKER_BYTES}
+     * @param ahead  for how many of the take's count the worker has no free slot yet. These last items are delivered only as long as a
+     *               short wait at the worker passes no turn or limit, and is not their last attempt. Needs level 9 unless it is 0
      */
-    record TakeItems(Take take, String worker) implements QueueCommand {
+    record TakeItems(Take take, String worker, int ahead) implements QueueCommand {
         /** Longest name of a worker in bytes of UTF-8. */
         public static final int MAX_WORKER_BYTES = 128;
 
         public TakeItems {
             worker = Utf8.cut(worker, MAX_WORKER_BYTES);
+            if (ahead < 0 || ahead >= take.count()) {
+                throw new IllegalArgumentException("a take of " + take.count() + " items cannot take " + ahead + " ahead");
+            }
+        }
+
+        /** Creates one for free slots only. */
+        public TakeItems(Take take, String worker) {
+            this(take, worker, 0);
         }
     }
 

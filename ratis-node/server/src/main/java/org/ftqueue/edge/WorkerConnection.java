@@ -159,6 +159,7 @@ public final class WorkerConnection {
 
     private static boolean isOfWorker(int opcode) {
         return opcode == DeliveryOps.TAKE_ITEMS.opcode()
+                || opcode == DeliveryOps.TAKE_AHEAD.opcode()
                 || opcode == DeliveryOps.TAKE.opcode()
                 || opcode == DeliveryOps.EXTEND.opcode();
     }

@@ -65,6 +65,10 @@ class GoldenLongJobsTest {
                 Map.entry(
                         "command-give-back-forgetting",
                         new QueueCommand.GiveBack(LEASE, QueueCommand.GiveBack.How.RELEASE, 5_000, "boom", true)),
+                Map.entry(
+                        "command-take-ahead",
+                        new QueueCommand.TakeItems(
+                                new QueueCommand.Take(List.of(QueueRef.of(1)), 10, 30_000), "h:7", 8)),
                 Map.entry("command-cancel", new Cancel(queue, ids)),
                 Map.entry("command-retry-from-start", new RetryFromStart(queue, ids)),
                 Map.entry(

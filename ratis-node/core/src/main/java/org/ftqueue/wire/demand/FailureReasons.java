@@ -33,6 +33,7 @@ public final class FailureReasons {
                         || JobOps.ACK_AND_KEEP.begins(bytes)
                         || JobOps.CHECKPOINT.begins(bytes)
                         || DeliveryOps.TAKE_ITEMS.begins(bytes)
+                        || DeliveryOps.TAKE_AHEAD.begins(bytes)
                         || SqsOps.RECEIVE.begins(bytes)
                         || TransactionOps.isTransaction(bytes))) {
             return request;
@@ -65,7 +66,7 @@ public final class FailureReasons {
         } else if (step instanceof Checkpoint checkpoint && checkpoint.isProgress()) {
             return checkpoint.dropped();
         } else if (step instanceof TakeItems take) {
-            return new TakeItems(take.take(), "");
+            return new TakeItems(take.take(), "", take.ahead());
         } else if (step instanceof SqsCommands.SqsReceive receive) {
             return new SqsCommands.SqsReceive(
                     receive.queue(),

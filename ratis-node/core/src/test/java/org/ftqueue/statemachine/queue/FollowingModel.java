@@ -169,7 +169,8 @@ public final class FollowingModel {
     private Optional<QueueCommand> narrowed(QueueCommand step, byte[] reply) {
         if (step instanceof TakeItems items) {
             return narrowedTake(items.take(), RandomCommands.leasesIn(step, reply))
-                    .map(take -> new TakeItems(take, items.worker()));
+                    .map(take -> new TakeItems(
+                            take, items.worker(), take.count() == items.take().count() ? items.ahead() : 0));
         } else if (step instanceof Take take) {
             return narrowedTake(take, RandomCommands.leasesIn(step, reply)).map(QueueCommand.class::cast);
         } else if (step instanceof Pop pop) {

@@ -67,6 +67,16 @@ final class ModelQueue {
         return settings.fairness().fair();
     }
 
+    boolean deliversAhead(ModelItem item) {
+        boolean limited =
+                isFair() || settings.rate().limits() || settings.maxLeased() > 0 || options.maxDeliveries() == 1;
+        return !limited
+                && item.delivery == 0
+                && item.group.isEmpty()
+                && item.unique.isEmpty()
+                && item.expiresNanos == ModelItem.NEVER;
+    }
+
     /** Returns the items that takes or pops would get now, whatever the limits of the whole queue; at least so many, if there are. */
     List<ModelItem> next(long nowNanos, boolean leasing, long count) {
         return isFair() ? turns.next(nowNanos, leasing, count) : deliverable(leasing);

@@ -210,9 +210,9 @@ public final class QueueModel {
         } else if (command instanceof Pop pop) {
             return on(pop.queue(), queue -> pop(queue, pop));
         } else if (command instanceof Take take) {
-            return take(take, Optional.empty());
+            return take(take, Optional.empty(), 0);
         } else if (command instanceof TakeItems take) {
-            return take(take.take(), Optional.of(take.worker()));
+            return take(take.take(), Optional.of(take.worker()), take.ahead());
         } else if (command instanceof Settlement settlement) {
             return settle(settlement);
         } else if (command instanceof Move move) {
@@ -496,7 +496,7 @@ public final class QueueModel {
     }
 
     /** @param worker empty for the take that answers no records */
-    private Expected take(Take take, Optional<String> worker) {
+    private Expected take(Take take, Optional<String> worker, int ahead) {
         List<ModelQueue> queues = take.queues().stream().map(state::find).toList();
         if (queues.contains(null)) {
             return Expected.refusal(Reason.NO_SUCH_QUEUE);
@@ -513,6 +513,9 @@ public final class QueueModel {
                 queue.next(state.nowNanos, leasing, take.count()),
                 Math.min(take.count(), queue.allowed(state.nowNanos, leasing)),
                 false);
+        int slots = take.count() - ahead;
+        long waiting = taken.stream().skip(slots).takeWhile(queue::deliversAhead).count();
+        taken = taken.stream().limit(slots + waiting).toList();
         queue.spend(taken, state.nowNanos);
         List<TakenItem> reply = new ArrayList<>();
         for (ModelItem item : taken) {

@@ -192,7 +192,7 @@ public final class RandomCommands {
         return level.isAtLeast(Level.SEVENTH) ? sometimesSingle(command) : command;
     }
 
-    /** Makes every second push with ids a remembered one, and varies settlements likewise. It draws nothing. */
+    /** Makes every second push with ids a remembered one, and varies settlements and takes likewise. It draws nothing. */
     private QueueCommand sometimesOfRunningJob(QueueCommand command) {
         int turn = jobCommands++;
         if (command instanceof QueueCommand.Transaction all) {
@@ -204,6 +204,8 @@ public final class RandomCommands {
         } else if (command instanceof QueueCommand.PushForIds push) {
             Lease lease = leases.isEmpty() ? new Lease(1, 0, 1) : leases.get(leases.size() - 1);
             return new RememberedPush(lease, new CallDigest(0, turn % 4), push.push());
+        } else if (command instanceof QueueCommand.TakeItems take) {
+            return new QueueCommand.TakeItems(take.take(), take.worker(), take.take().count() - 1);
         } else if (command instanceof QueueCommand.AcknowledgeWith ack) {
             return new QueueCommand.AcknowledgeAndKeep(
                     ack.lease(), Optional.of(ack.result()).filter(any -> turn % 3 > 0));

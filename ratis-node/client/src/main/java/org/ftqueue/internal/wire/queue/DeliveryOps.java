@@ -1,6 +1,7 @@
 package org.ftqueue.internal.wire.queue;
 
 import static org.ftqueue.internal.cluster.Level.FIRST;
+import static org.ftqueue.internal.cluster.Level.NINTH;
 import static org.ftqueue.internal.cluster.Level.SECOND;
 import static org.ftqueue.internal.cluster.Level.THIRD;
 import static org.ftqueue.internal.wire.QueueFields.lease;
@@ -25,6 +26,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.internal.queue.GivenBack;
 import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.internal.wire.QueueFields;
+import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
 
@@ -93,7 +95,16 @@ public final class DeliveryOps {
             DeliveryOps::readTakeItems,
             ItemCodec::decodeTaken,
             ItemRows::growth,
-            (take, payload) -> text(take.take()) + (take.worker().isEmpty() ? "" : " by " + take.worker()));
+            (take, payload) -> text(take));
+
+    public static final Op<TakeItems, List<TakenItem>> TAKE_AHEAD = ROWS.command(
+            new Op.Id(0x5f, "take", " ahead", NINTH),
+            TakeItems.class,
+            DeliveryOps::writeAhead,
+            DeliveryOps::readTakeAhead,
+            ItemCodec::decodeTaken,
+            ItemRows::growth,
+            (take, payload) -> text(take) + ", " + take.ahead() + " of them ahead");
 
     public static final Op<GiveBack, GivenBack> GIVE_BACK = ROWS.command(
             new Op.Id(0x13, "give-back", THIRD),
@@ -127,6 +138,24 @@ public final class DeliveryOps {
     private static String text(Take take) {
         return take.queues().stream().map(QueueRef::toString).collect(Collectors.joining(" or ")) + ": " + take.count()
                 + (take.leaseMillis() == 0 ? "" : " for " + take.leaseMillis() + " ms");
+    }
+
+    private static String text(TakeItems take) {
+        return text(take.take()) + (take.worker().isEmpty() ? "" : " by " + take.worker());
+    }
+
+    private static void writeAhead(WireWriter out, TakeItems take) {
+        write(out, take);
+        out.u16(take.ahead());
+    }
+
+    private static TakeItems readTakeAhead(WireReader in) {
+        TakeItems take = readTakeItems(in);
+        int ahead = in.u16("ahead");
+        if (ahead == 0) {
+            throw new WireException("a take of no items ahead has the opcode 0x12");
+        }
+        return new TakeItems(take.take(), take.worker(), ahead);
     }
 
     private static void write(WireWriter out, TakeItems take) {

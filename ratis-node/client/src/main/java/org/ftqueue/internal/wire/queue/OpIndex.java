@@ -128,6 +128,8 @@ public final class OpIndex {
             return CallOps.GIVE_BACK_FORGETTING;
         } else if (command instanceof QueueCommand.AcknowledgeUnkept ack && ack.asked()) {
             return JobOps.ACK_EVICTED;
+        } else if (command instanceof QueueCommand.TakeItems take && take.ahead() > 0) {
+            return DeliveryOps.TAKE_AHEAD;
         }
         return ofType(command.getClass());
     }

@@ -11,6 +11,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.internal.wire.QueueFields;
@@ -27,7 +28,9 @@ import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.statemachine.queue.store.Ties;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers items under a lease. {@link Deliveries} handles what becomes of them. */
@@ -43,10 +46,12 @@ public final class Takes {
     public List<Handler<?>> handlers() {
         return List.of(
                 new Handler<>(DeliveryOps.TAKE, Takes::lacking, (call, take) -> take(call, take, "", new Bodies())),
-                new Handler<>(
-                        DeliveryOps.TAKE_ITEMS,
-                        (access, take) -> lacking(access, take.take()),
-                        (call, take) -> take(call, take.take(), take.worker(), new Records(call.stampNanos()))));
+                new Handler<>(DeliveryOps.TAKE_ITEMS, (access, take) -> lacking(access, take.take()), this::takeItems),
+                new Handler<>(DeliveryOps.TAKE_AHEAD, (access, take) -> lacking(access, take.take()), this::takeItems));
+    }
+
+    private Result takeItems(Handler.Call call, QueueCommand.TakeItems take) {
+        return take(call, take.take(), take.worker(), take.ahead(), new Records(call.stampNanos()));
     }
 
     private static @Nullable String lacking(QueueAccess access, Take take) {
@@ -55,6 +60,10 @@ public final class Takes {
 
     /** Leases items of the first queue that delivers any, and adds them to the answer. */
     public Result take(Handler.Call call, Take take, String worker, Answer answer) {
+        return take(call, take, worker, 0, answer);
+    }
+
+    private Result take(Handler.Call call, Take take, String worker, int ahead, Answer answer) {
         QueueView first = null;
         for (QueueRef ref : take.queues()) {
             QueueView queue = queues.read(ref);
@@ -70,7 +79,9 @@ public final class Takes {
         if (take.leaseMillis() > 0 && room <= 0) {
             return tooMany(first, first.leasedCount() + " leased");
         }
-        int count = take.leaseMillis() > 0 ? Math.min(take.count(), room) : take.count();
+        int slots = take.count() - ahead;
+        int wanted = ahead > 0 && deliversAhead(first) ? take.count() : slots;
+        int count = take.leaseMillis() > 0 ? Math.min(wanted, room) : wanted;
         Next next = cursor.open(first, count);
         if (next != Next.ITEM) {
             return Result.noItem(next, first);
@@ -78,8 +89,23 @@ public final class Takes {
         byte[] holder = queues.follows(LevelRule.ITEM_RECORDS)
                 ? ItemCodec.holder(queues.timeOfDay().millis(), call.caller().name(), worker)
                 : StoredItem.NOBODY;
-        deliver(queues.write(first), count, take.leaseMillis(), call.stampNanos(), holder, answer);
+        deliver(queues.write(first), count, slots, take.leaseMillis(), call.stampNanos(), holder, answer);
         return answer.result();
+    }
+
+    /** Items that wait at a worker would pass the turns of tenants, or use up a limit. If that worker dies, they need another delivery. */
+    private static boolean deliversAhead(QueueView queue) {
+        QueueSettings settings = queue.settings();
+        return !settings.fairness().fair()
+                && !settings.rate().limits()
+                && settings.maxLeased() == 0
+                && queue.options().maxDeliveries() != 1;
+    }
+
+    /** Only a first delivery, so that a job loses at most one in this way. A delivery also ends a time to live and frees a unique key. */
+    private static boolean mayWaitAtWorker(StoredItem item) {
+        ItemExtras extras = item.extras();
+        return item.deliveries() == 0 && extras.group() == null && !extras.expires() && !extras.has(Ties.UNIQUE);
     }
 
     private Result nothingReady(List<QueueRef> refs, long stampNanos) {
@@ -112,13 +138,14 @@ public final class Takes {
                 "queue '" + queue.label() + "' has " + what + " items of at most " + QueueCommand.MAX_UNREADY);
     }
 
-    private void deliver(Queue queue, int count, long leaseMillis, long stampNanos, byte[] holder, Answer answer) {
+    private void deliver(
+            Queue queue, int count, int slots, long leaseMillis, long stampNanos, byte[] holder, Answer answer) {
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
         long storedMillis = queues.follows(LevelRule.ITEM_RECORDS) ? leaseMillis : 0;
         for (int taken = 0; taken < count; taken++) {
             StoredItem successor = answer.successor(queue);
             StoredItem first = successor == null ? cursor.nextToLease(queue, stampNanos, count, taken) : successor;
-            if (first == null) {
+            if (first == null || (taken >= slots && !mayWaitAtWorker(first))) {
                 break;
             }
             // Each item is counted with a holder of its own, as it has after a snapshot.
