@@ -18,7 +18,7 @@ import org.ftqueue.statemachine.queue.store.StoredCheckpoints;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
-/** Handles {@link RememberedPush}. A call that cannot be remembered is a plain push, and is never refused for that. See decision 58. */
+/** Handles {@link RememberedPush}. A call that cannot be remembered is a plain push, and is never refused for that. See decision 41. */
 public record RememberedPushes(QueueTable queues, Handlers commands) {
     public List<Handler<?>> handlers() {
         return List.of(new Handler<>(

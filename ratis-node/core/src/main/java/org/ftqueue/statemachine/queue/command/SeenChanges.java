@@ -23,7 +23,7 @@ import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 
-/** Handles {@link IfUnchanged}: limits a command to what is still as its caller saw it. See decision 68. */
+/** Handles {@link IfUnchanged}: limits a command to what is still as its caller saw it. See decision 44. */
 public record SeenChanges(QueueTable queues, ItemCommands items, Handlers handlers) {
     public Handler<IfUnchanged> handler() {
         return new Handler<>(
