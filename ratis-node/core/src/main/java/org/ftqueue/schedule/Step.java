@@ -7,7 +7,7 @@ import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
 
 /**
- * What a leader orders for one schedule, in an envelope of the kind SCHEDULE. {@code docs/reference/protocol.md} has the bytes. Replicas ignore a
+ * What a leader orders for one schedule, in an envelope of the kind SCHEDULE. {@code docs/internals/commands.md} has the bytes. Replicas ignore a
  * step that was planned for another state, so a leader may order one again.
  *
  * @param addedNanos       replicated time at which the schedule was added; tells it from an earlier one of that name

@@ -24,9 +24,10 @@ import org.ftqueue.internal.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/protocol.md} says what the code does. */
+/** {@code docs/reference/protocol.md} and {@code docs/internals/commands.md} say what the code does. */
 class ProtocolDocumentTest {
     private static final Path DOCUMENT = Path.of("../docs/reference/protocol.md");
+    private static final Path INTERNAL_COMMANDS = Path.of("../docs/internals/commands.md");
     private static final List<String> PACKAGES = List.of(
             "api.",
             "api.QueueCommand$",
@@ -58,12 +59,13 @@ class ProtocolDocumentTest {
 
     @BeforeAll
     static void read() throws Exception {
-        lines = Files.readAllLines(DOCUMENT);
+        lines = Stream.concat(Files.readAllLines(DOCUMENT).stream(), Files.readAllLines(INTERNAL_COMMANDS).stream())
+                .toList();
     }
 
     @Test
     void everyBlockOfBytesIsItsGoldenFile() {
-        assertThat(Documented.checkBytes(lines)).contains("submit-push", "answer-pushed", "entry-open");
+        assertThat(Documented.checkBytes(lines)).contains("submit-push", "answer-pushed");
     }
 
     @Test

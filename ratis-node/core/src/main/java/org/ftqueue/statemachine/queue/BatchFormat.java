@@ -17,7 +17,7 @@ import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 
-/** Batches in a snapshot of level 4. {@code docs/reference/protocol.md} has the layout. */
+/** Batches in a snapshot of level 4. {@code docs/internals/storage.md} has the layout. */
 final class BatchFormat {
     /** From level 9 on, in place of the flag {@code closed} of a batch that has more fields. */
     private static final int MORE_FOLLOWS = 2;

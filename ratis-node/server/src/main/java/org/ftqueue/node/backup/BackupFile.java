@@ -9,7 +9,7 @@ import org.ftqueue.env.BlockWriter;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.statemachine.Replica;
 
-/** Writes and reads backups; {@code docs/reference/protocol.md} specifies the bytes. */
+/** Writes and reads backups; {@code docs/internals/storage.md} specifies the bytes. */
 public final class BackupFile {
     private BackupFile() {}
 

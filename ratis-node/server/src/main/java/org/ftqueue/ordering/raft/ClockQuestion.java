@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.ftqueue.ordering.leader.MajorityClock;
 
-/** The bytes of the message that asks a node for its time of day; decision 12 has the table. */
+/** The bytes of the message that asks a node for its time of day; {@code docs/internals/commands.md} has the table. */
 final class ClockQuestion {
     private static final byte TYPE = 66;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** The bytes of the messages that ask a node about its disk; decision 12 has the table. */
+/** The bytes of the messages that ask a node about its disk; {@code docs/internals/commands.md} has the table. */
 final class DiskQuestion {
     /** The whole question for {@link ProgressMeter#slowestMillis}. The messages about chunks begin with lower numbers. */
     static final ByteString MESSAGE = ByteString.copyFrom(new byte[] {64});

@@ -20,7 +20,7 @@ import org.ftqueue.statemachine.queue.items.RecordFormat;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
-/** What a leader orders to move items of one queue between the heap and chunks. {@code docs/internals/storage.md} has the bytes. */
+/** What a leader orders to move items of one queue between the heap and chunks. {@code docs/internals/commands.md} has the bytes. */
 @SuppressWarnings("ArrayRecordComponent") // Commands are not compared.
 public sealed interface BacklogCommand {
 

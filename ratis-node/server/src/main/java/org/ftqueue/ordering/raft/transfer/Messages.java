@@ -12,7 +12,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.ftqueue.ordering.ChunkName;
 
-/** The bytes of the messages about chunks; decision 12 has the table. Decoding is bounded and fails with an {@link IOException}. */
+/**
+ * The bytes of the messages about chunks; {@code docs/internals/commands.md} has the table. Decoding is bounded and fails with an
+ * {@link IOException}.
+ */
 final class Messages {
     /** In one message. */
     static final int MAX_NAMES = 8_192;
