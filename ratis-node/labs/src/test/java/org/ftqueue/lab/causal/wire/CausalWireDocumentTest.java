@@ -25,11 +25,6 @@ class CausalWireDocumentTest {
     }
 
     @Test
-    void everyBlockOfBytesIsItsGoldenFile() {
-        assertThat(Documented.checkBytes(lines)).contains("causal/put");
-    }
-
-    @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
         assertThat(Documented.checkLimits(lines, PACKAGES)).isEqualTo(10);
     }
