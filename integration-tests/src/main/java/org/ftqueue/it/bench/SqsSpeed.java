@@ -19,11 +19,12 @@ import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 
-/** The SQS port of three nodes beside one ElasticMQ, in turn; and the memory that waiting long polls take. */
+/** The SQS port of three nodes beside one ElasticMQ with the same JVM options, in turn; and the memory that waiting long polls take. */
 public final class SqsSpeed {
     private static final int CLIENTS = 64;
     private static final int POLLS_AT_A_TIME = 500;
     private static final int SETTLE_SECONDS = 5;
+    private static final double RESTING_SHARE = 0.05;
 
     /** By load, and then by system. */
     private final Map<String, Map<String, List<Sample>>> samples = new LinkedHashMap<>();
@@ -34,26 +35,23 @@ public final class SqsSpeed {
 
     private SqsSpeed() {}
 
-    /** Takes the repetitions, the seconds of sends in each, the rounds of warm-up and the number of long polls. */
+    /** Takes the repetitions, the seconds of sends in each, the most rounds of warm-up and the number of long polls. */
     public static void main(String[] args) throws Exception {
         int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 3;
         double seconds = args.length > 1 ? Double.parseDouble(args[1]) : 1.5;
-        int warmUpRounds = args.length > 2 ? Integer.parseInt(args[2]) : 3;
+        int warmUpRounds = args.length > 2 ? Integer.parseInt(args[2]) : 12;
         int polls = args.length > 3 ? Integer.parseInt(args[3]) : 10_000;
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
         Distribution distribution = Distribution.ofSystemProperty();
         try (TestCluster cluster =
                         TestCluster.start(distribution, ClusterSpec.ofThree().with(ClusterSpec.Own.SQS_PORT));
-                ElasticMq usual = new ElasticMq(List.of());
-                ElasticMq likeOurs = new ElasticMq(distribution.nodeJvmOptions())) {
+                ElasticMq elasticMq = new ElasticMq(distribution.nodeJvmOptions())) {
             cluster.heal();
             // First, because a heap that has grown under load would hide the polls from the resident memory.
             measurePolls(cluster, polls);
             List<ProcessHandle> nodes = cluster.nodes().stream()
                     .map(node -> ProcessHandle.of(cluster.pid(node)).orElseThrow())
                     .toList();
-            Contender withC2 =
-                    new Contender("ElasticMQ, default JVM", () -> List.of(usual.address()), usual.processes());
             List<Contender> systems = List.of(
                     new Contender("FTQueue, leader", () -> List.of(cluster.sqsAddress(cluster.awaitLeader())), nodes),
                     new Contender(
@@ -62,17 +60,34 @@ public final class SqsSpeed {
                                     .map(cluster::sqsAddress)
                                     .toList(),
                             nodes),
-                    new Contender("ElasticMQ, JVM as ours", () -> List.of(likeOurs.address()), likeOurs.processes()),
-                    withC2);
+                    new Contender("ElasticMQ", () -> List.of(elasticMq.address()), elasticMq.processes()));
             System.out.println("warm-up");
-            // C1 needs one round; the optimising compiler needs many.
-            new SqsSpeed().run(Boolean.getBoolean("ftq.alone") ? systems : List.of(withC2), warmUpRounds - 1, seconds);
-            new SqsSpeed().run(systems, 1, seconds);
+            warmUp(systems.subList(0, 2), warmUpRounds, seconds);
+            warmUp(systems.subList(2, 3), 2 * warmUpRounds, seconds);
             System.out.println("measurement");
             SqsSpeed speed = new SqsSpeed();
             speed.run(systems, repetitions, seconds);
             speed.print();
         }
+    }
+
+    /** Runs the loads on systems with the same servers until their compilers rest, and prints the compilers' last share. */
+    private static void warmUp(List<Contender> systems, int mostRounds, double seconds) throws IOException {
+        List<Long> pids =
+                systems.get(0).servers().stream().map(ProcessHandle::pid).toList();
+        double share = 1;
+        int rounds = 0;
+        for (; rounds < mostRounds && share > RESTING_SHARE; rounds++) {
+            CompilerTime before = CompilerTime.of(pids);
+            new SqsSpeed().run(systems, 1, seconds);
+            share = CompilerTime.of(pids).shareSince(before);
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "%s: after %d rounds, the compilers take %.1f %% of the CPU time%n",
+                systems.get(0).name(),
+                rounds,
+                100 * share);
     }
 
     private void run(List<Contender> systems, int rounds, double seconds) {
