@@ -41,6 +41,8 @@ interface Calls {
             for (String line = requests.readLine(); line != null; line = requests.readLine()) {
                 System.out.println(calls.run(Request.parse(line)));
             }
+            // A relay or a listener would keep this JVM alive.
+            System.exit(0);
         } catch (Exception e) {
             e.printStackTrace();
             System.exit(1);

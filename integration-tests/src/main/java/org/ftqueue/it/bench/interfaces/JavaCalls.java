@@ -40,9 +40,9 @@ import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
 import org.jspecify.annotations.Nullable;
 
-/** The Java library. It uses only published calls, so that it also runs on the jars of another distribution. */
+/** The Java library. It uses no helper of the tests, so that it also runs on the jars of a baseline. */
 final class JavaCalls implements Calls {
-    /** A request's label and header, and each item's length, take less than this. */
+    /** More than an item's length takes in a request, and than a quarter of the request's header. */
     private static final int ROOM_BYTES = 16;
 
     private final FtqClient client;

@@ -55,6 +55,7 @@ final class Stage implements AutoCloseable {
     private final Map<Column, String> addresses = new EnumMap<>(Column.class);
     private final Map<Column, Client> clients = new EnumMap<>(Column.class);
     private final Set<Column> relays = EnumSet.noneOf(Column.class);
+    private final String binaryAddresses;
     private final FtqClient control;
     private final ChatClient chat;
     private Callable<Long> snapshotIndex = () -> 0L;
@@ -81,9 +82,7 @@ final class Stage implements AutoCloseable {
     Stage(Row.Servers servers, Clients launcher) throws IOException {
         this.launcher = launcher;
         List<NodeAddress> binary = servers == Row.Servers.SEQUENCER ? startGroup() : startNode();
-        for (Column column : Column.values()) {
-            addresses.putIfAbsent(column, NodeAddress.join(binary));
-        }
+        binaryAddresses = NodeAddress.join(binary);
         if (servers == Row.Servers.NODE_AND_DATABASE) {
             Postgres postgres = new Postgres();
             closers.push(postgres::close);
@@ -124,7 +123,7 @@ final class Stage implements AutoCloseable {
         }
         Request request = request(row, column, 0);
         if (!clients.containsKey(column)) {
-            Client client = launcher.start(column, addresses.get(column));
+            Client client = launcher.start(column, addresses.getOrDefault(column, binaryAddresses));
             closers.push(client::close);
             clients.put(column, client);
             if (databasePort != 0) {
