@@ -39,7 +39,7 @@ public final class SqsSpeed {
     public static void main(String[] args) throws Exception {
         int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 3;
         double seconds = args.length > 1 ? Double.parseDouble(args[1]) : 1.5;
-        int warmUpRounds = args.length > 2 ? Integer.parseInt(args[2]) : 12;
+        int warmUpRounds = args.length > 2 ? Integer.parseInt(args[2]) : 40;
         int polls = args.length > 3 ? Integer.parseInt(args[3]) : 10_000;
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
         Distribution distribution = Distribution.ofSystemProperty();
