@@ -11,6 +11,9 @@ if (isset($job['probe'])) {
     exit('{"outcome":"done"}');
 }
 chdir((string) getenv('DIRECTORY'));
+if (isset($_SERVER['HTTP_EXPECT'])) {
+    touch('reused');
+}
 $lock = fopen("running/{$job['id']}", 'c');
 if (!flock($lock, LOCK_EX | LOCK_NB)) {
     exit('{"outcome":"reject","reason":"it runs beside itself"}');

@@ -85,6 +85,7 @@ class RouteReloadsIT {
             }
 
             ROUTES.forEach(this::assertOnlyTheCrashesAreLeft);
+            assertThat(servers.sawReuse()).isTrue();
             System.out.println("the longest round took " + longestMillis + " ms");
             for (SqsPrograms.Running worker : workers) {
                 System.out.println(worker.output());
@@ -102,7 +103,9 @@ class RouteReloadsIT {
         }
         String url = "http://127.0.0.1:" + (route.equals("php") ? servers.http : servers.go) + "/" + route;
         workers.add(servers.work(
-                cluster, String.join(" ", labels) + " --limit 15s --parallel " + PARALLEL + " --url " + url));
+                cluster,
+                String.join(" ", labels) + " --header Connection:keep-alive --limit 15s --parallel " + PARALLEL
+                        + " --url " + url));
     }
 
     private void restartBesideOpenRequests(WebServers servers) throws IOException {

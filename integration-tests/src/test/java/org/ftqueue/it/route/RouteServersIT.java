@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.sqs.SqsPrograms;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,6 +61,31 @@ class RouteServersIT extends RouteFixture {
 
         worker.finish();
         assertThat(ids).allMatch(id -> status(id).state() == ItemState.DONE);
+    }
+
+    @Test
+    void noJobFailsWhenReloadsCloseReusedHttpsConnections() throws Exception {
+        servers.startPhp();
+        SqsPrograms.Running worker = servers.work(
+                cluster,
+                "jobs --parallel 4 --header Connection:keep-alive --url https://localhost:" + servers.https + "/php");
+
+        for (int reload = 0; reload < 20; reload++) {
+            await().until(() -> {
+                if (client.size(JOBS).join() < 200) {
+                    client.push(JOBS, Collections.nCopies(200, Item.of("healthy")))
+                            .join();
+                }
+                return servers.sawReuse();
+            });
+            servers.reloadProxy();
+        }
+
+        await().untilAsserted(() -> {
+            QueueSummary jobs = client.details(JOBS).join().summary();
+            assertThat(jobs.popped()).as(worker.output()).isEqualTo(jobs.pushed());
+        });
+        assertThat(worker.output()).doesNotContain("failed", "may still run");
     }
 
     @Test

@@ -86,6 +86,11 @@ final class WebServers implements AutoCloseable {
         return Files.exists(directory.resolve("running/" + job));
     }
 
+    /** Returns whether a job has reached PHP on a reused connection since the last call. */
+    boolean sawReuse() throws IOException {
+        return Files.deleteIfExists(directory.resolve("reused"));
+    }
+
     /** Lets the jobs with the body "held" end. */
     void release() throws IOException {
         Files.createFile(directory.resolve("release"));

@@ -8,12 +8,12 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseDecoder;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,11 +31,12 @@ final class AnswerReader implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 64 << 10;
     private static final int FIRST_READ_BYTES = 1 << 10;
 
-    private final EmbeddedChannel decoder = new EmbeddedChannel(new HttpResponseDecoder(
-            new HttpDecoderConfig().setMaxHeaderSize(MAX_HEADER_BYTES).setStrictLineParsing(false)));
+    private final EmbeddedChannel decoder;
+    private final Source source;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final Memory memory;
     private @Nullable HttpResponse head;
+    private boolean continued;
     private boolean complete;
     private int reserved;
     private boolean hasTurn;
@@ -52,8 +53,39 @@ final class AnswerReader implements AutoCloseable {
         }
     }
 
-    AnswerReader(Memory memory) {
+    /** The bytes of a connection. */
+    @FunctionalInterface
+    interface Source {
+        /** Blocks until it has read some bytes, and returns their number; -1 at the end. */
+        int read(byte[] bytes, boolean midAnswer) throws IOException;
+    }
+
+    AnswerReader(EmbeddedChannel decoder, Source source, Memory memory) {
+        this.decoder = decoder;
+        this.source = source;
         this.memory = memory;
+    }
+
+    /** Returns a decoder for all answers of one connection. */
+    static EmbeddedChannel newDecoder() {
+        return new EmbeddedChannel(new HttpResponseDecoder(
+                new HttpDecoderConfig().setMaxHeaderSize(MAX_HEADER_BYTES).setStrictLineParsing(false)));
+    }
+
+    /** Blocks until status 100 or a final status has come, and returns whether status 100 was first. */
+    boolean awaitContinue() throws IOException {
+        for (boolean first = true; !continued && head == null; first = false) {
+            receive(first);
+        }
+        return continued;
+    }
+
+    /** Returns whether the answer has ended, allows another request, and was not followed by another. */
+    boolean leavesConnectionOpen() {
+        return complete
+                && HttpUtil.isKeepAlive(Objects.requireNonNull(head))
+                && decoder.isOpen()
+                && decoder.inboundMessages().isEmpty();
     }
 
     /**
@@ -62,19 +94,9 @@ final class AnswerReader implements AutoCloseable {
      * @param sentNanos the {@link System#nanoTime} at which the request began
      * @throws IOException if the answer is incomplete, or is not HTTP
      */
-    Exchange read(InputStream in, long sentNanos) throws IOException, InterruptedException {
-        for (int size = FIRST_READ_BYTES; !complete && body.size() <= MAX_BYTES; size = HEAD_BYTES) {
-            byte[] bytes = new byte[size];
-            int count = in.read(bytes);
-            if (count < 0) {
-                decoder.finish();
-            } else {
-                decoder.writeInbound(Unpooled.wrappedBuffer(bytes, 0, count));
-            }
-            collect();
-            if (count < 0 && !complete) {
-                throw new EOFException();
-            }
+    Exchange read(long sentNanos) throws IOException, InterruptedException {
+        for (boolean first = true; !complete && body.size() <= MAX_BYTES; first = false) {
+            receive(first);
             reserve();
         }
         Duration took = Duration.ofNanos(System.nanoTime() - sentNanos);
@@ -89,6 +111,20 @@ final class AnswerReader implements AutoCloseable {
                 took);
     }
 
+    private void receive(boolean first) throws IOException {
+        byte[] bytes = new byte[first ? FIRST_READ_BYTES : HEAD_BYTES];
+        int count = source.read(bytes, !first);
+        if (count < 0) {
+            decoder.finish();
+        } else {
+            decoder.writeInbound(Unpooled.wrappedBuffer(bytes, 0, count));
+        }
+        collect();
+        if (count < 0 && !complete) {
+            throw new EOFException();
+        }
+    }
+
     private void collect() throws IOException {
         while (!complete && decoder.inboundMessages().poll() instanceof HttpObject part) {
             try {
@@ -97,6 +133,7 @@ final class AnswerReader implements AutoCloseable {
                 } else if (part instanceof HttpResponse response) {
                     // An answer such as 103 Early Hints precedes the real one.
                     head = response.status().code() / 100 == 1 ? null : response;
+                    continued |= response.status().code() == 100;
                 } else if (head != null && part instanceof HttpContent content) {
                     body.writeBytes(ByteBufUtil.getBytes(content.content()));
                     complete = part instanceof LastHttpContent;
@@ -127,6 +164,5 @@ final class AnswerReader implements AutoCloseable {
     public void close() {
         memory.bytes.release(reserved);
         memory.turns.release(hasTurn ? 1 : 0);
-        decoder.finishAndReleaseAll();
     }
 }

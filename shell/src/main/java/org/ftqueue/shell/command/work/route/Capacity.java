@@ -99,6 +99,11 @@ final class Capacity {
         places.acquire();
     }
 
+    /** Returns the number of jobs that wait for a place. */
+    int waiting() {
+        return places.getQueueLength();
+    }
+
     /** Frees a place. */
     void leave() {
         places.release();

@@ -17,7 +17,6 @@ final class RequestHead {
             Pattern.compile("^([-!#$%&'*+.^_`|~0-9A-Za-z]{1,256}): *+([!-~][ -~]{0,8191})");
     private static final Set<String> RESERVED = Set.of(
             "authorization",
-            "connection",
             "content-length",
             "transfer-encoding",
             "accept-encoding",
@@ -32,6 +31,19 @@ final class RequestHead {
     private final Map<String, String> given = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final String text;
 
+    /** Which request of its connection this is. */
+    enum Use {
+        ONLY("Connection: close\r\n"),
+        FIRST(""),
+        FURTHER("Expect: 100-continue\r\n");
+
+        private final String line;
+
+        Use(String line) {
+            this.line = line;
+        }
+    }
+
     /** Throws a {@link Failure} for a wrong header, without its value. */
     RequestHead(URI url, List<String> headers) {
         headers.forEach(this::add);
@@ -41,8 +53,8 @@ final class RequestHead {
         all.put("Content-Type", "application/json");
         all.put("Accept", "application/json");
         all.put("User-Agent", "ftq-work");
-        all.put("Connection", "close");
         all.putAll(given);
+        all.remove("Connection");
         text = "POST " + (ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath())
                 + (ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery()) + " HTTP/1.1\r\n" + lines(all);
     }
@@ -56,14 +68,21 @@ final class RequestHead {
         String name = parts.group(1);
         if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
             throw Failure.usage("--header cannot set " + name + ", which the worker controls; leave it out");
+        } else if (name.equalsIgnoreCase("Connection") && !parts.group(2).equalsIgnoreCase("keep-alive")) {
+            throw Failure.usage("--header cannot set " + name + ", except to 'keep-alive', which reuses connections");
         } else if (given.put(name, parts.group(2)) != null) {
             throw Failure.usage("--header sets " + name + " twice; join the values with a comma");
         }
     }
 
+    /** Returns whether the user has asked for {@code Connection: keep-alive}. */
+    boolean allowsReuse() {
+        return given.containsKey("Connection");
+    }
+
     /** Returns all bytes before the body. The further headers must be valid. */
-    byte[] with(Map<String, String> further) {
-        return Item.of(text + lines(further) + "\r\n");
+    byte[] with(Use use, Map<String, String> further) {
+        return Item.of(text + use.line + lines(further) + "\r\n");
     }
 
     private static String lines(Map<String, String> headers) {

@@ -88,14 +88,18 @@ public final class RouteAddress {
         return uri.getPort() > 0 ? uri.getPort() : isHttps() ? HTTPS_PORT : HTTP_PORT;
     }
 
+    boolean allowsReuse() {
+        return head.allowsReuse();
+    }
+
     /** Returns the bytes of a request before its body. */
-    byte[] head(int bodyBytes, boolean withSecret, Map<String, String> trace) {
+    byte[] head(int bodyBytes, boolean withSecret, RequestHead.Use use, Map<String, String> trace) {
         Map<String, String> headers = new HashMap<>(trace);
         headers.put("Content-Length", Integer.toString(bodyBytes));
         if (withSecret) {
             headers.put("Authorization", "Bearer " + secret);
         }
-        return head.with(headers);
+        return head.with(use, headers);
     }
 
     /** Returns a text of the application without the secret. */

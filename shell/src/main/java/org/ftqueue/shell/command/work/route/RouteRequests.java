@@ -68,6 +68,11 @@ final class RouteRequests implements AutoCloseable {
         return crashes.of(item);
     }
 
+    /** Returns the number of jobs that wait until the application can take them. */
+    int unposted() {
+        return capacity.waiting();
+    }
+
     /**
      * Posts the job once, on its handler's thread.
      *

@@ -31,12 +31,14 @@ public final class RouteWorker implements AutoCloseable {
     public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(5);
 
     private static final int MOST_WARNINGS = 20;
+    private static final Duration LONGEST_WAIT_FOR_OTHERS = Duration.ofMillis(10);
 
     private final RouteAddress address;
     private final WorkOptions options;
     private final RouteHost host;
     private final Availability availability;
     private final RouteRequests requests;
+    private final FinishedJobs finished;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     /** Sends nothing yet. The limit of the options is that of one request. */
@@ -47,6 +49,7 @@ public final class RouteWorker implements AutoCloseable {
         this.host = host;
         this.availability = new Availability(address, client, host::remark);
         this.requests = new RouteRequests(client, address, availability, host, options);
+        this.finished = new FinishedJobs(requests::unposted, LONGEST_WAIT_FOR_OTHERS);
     }
 
     /** Blocks until the route answers a probe; returns false if the stop comes first. Throws if the route needs no secret. Call it once. */
@@ -92,6 +95,7 @@ public final class RouteWorker implements AutoCloseable {
                     "it was not posted: it waited for other requests, or for a reader of the worker's output",
                     Blame.APPLICATION);
         }
+        finished.awaitOthers();
         // The route has finished, so an interrupt that came meanwhile has cut nothing short.
         Thread.interrupted();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -34,8 +35,10 @@ class RouteClientTest {
     }
 
     private Exchange read(String answer) throws IOException, InterruptedException {
-        try (AnswerReader reader = new AnswerReader(memory)) {
-            return reader.read(new ByteArrayInputStream(bytes(answer)), System.nanoTime());
+        InputStream in = new ByteArrayInputStream(bytes(answer));
+        try (AnswerReader reader =
+                new AnswerReader(AnswerReader.newDecoder(), (bytes, midAnswer) -> in.read(bytes), memory)) {
+            return reader.read(System.nanoTime());
         }
     }
 
@@ -91,7 +94,7 @@ class RouteClientTest {
     }
 
     @Test
-    void theSecondAddressOfANameIsReachedAndNoConnectionIsReused() throws Exception {
+    void theSecondAddressOfANameIsReachedAndTheConnectionIsReset() throws Exception {
         NameResolver names = new NameResolver(
                 host -> new InetAddress[] {InetAddress.getAllByName("::1")[0], InetAddress.getLoopbackAddress()});
         try (ServerSocket server = new ServerSocket(FreePorts.take(), 1, InetAddress.getLoopbackAddress());
@@ -102,16 +105,13 @@ class RouteClientTest {
                                 List.of(),
                                 Map.of(RouteAddress.VARIABLE, "s")),
                         names)) {
-            for (int i = 0; i < 2; i++) {
-                FutureTask<Exchange> request = new FutureTask<>(() -> client.post(Item.of("{}"), Map.of(), () -> {}));
-                DaemonThreads.start("request", request);
-                try (Socket connection = server.accept()) {
-                    connection.getOutputStream().write(bytes(ANSWER));
-                    assertThat(request.get().isDone()).isTrue();
-                    // A reset leaves no port in TIME_WAIT.
-                    assertThatThrownBy(connection.getInputStream()::readAllBytes)
-                            .hasMessageContaining("reset");
-                }
+            FutureTask<Exchange> request = new FutureTask<>(() -> client.post(Item.of("{}"), Map.of(), () -> {}));
+            DaemonThreads.start("request", request);
+            try (Socket connection = server.accept()) {
+                connection.getOutputStream().write(bytes(ANSWER));
+                assertThat(request.get().isDone()).isTrue();
+                // A reset leaves no port in TIME_WAIT.
+                assertThatThrownBy(connection.getInputStream()::readAllBytes).hasMessageContaining("reset");
             }
         }
     }
