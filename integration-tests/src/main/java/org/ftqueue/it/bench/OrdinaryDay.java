@@ -18,6 +18,11 @@ public final class OrdinaryDay {
     private static final RoundTrip ZONES = new RoundTrip(2);
     private static final int BACKLOG_ROUNDS = 3;
 
+    /** Jobs a second. */
+    private static final List<Integer> RATES = List.of(300, 100, 30);
+
+    private final Predicate<String> workers;
+    private final Predicate<String> rates;
     private final int rounds;
     private final double seconds;
     private final double warmUpSeconds;
@@ -25,15 +30,22 @@ public final class OrdinaryDay {
             "round trip | workers | jobs a second | system | median ms | p99 ms | CPU ms a job | entries a job | cores busy % | FTQueue's median, p99, CPU");
     private final List<String> notes = new ArrayList<>();
 
-    private OrdinaryDay(List<Double> numbers) {
+    private OrdinaryDay(String[] args) {
+        workers = Parts.chosen(args, "--java", "--python");
+        rates = Parts.chosen(args, RATES.stream().map(OrdinaryDay::flag).toArray(String[]::new));
+        List<Double> numbers = Parts.numbers(args);
         rounds = numbers.isEmpty() ? 4 : numbers.get(0).intValue();
         seconds = numbers.size() > 1 ? numbers.get(1) : 4;
         warmUpSeconds = numbers.size() > 2 ? numbers.get(2) : 240;
     }
 
+    private static String flag(int rate) {
+        return "--at-" + rate;
+    }
+
     /** Prints a table. The arguments are rounds, seconds of a turn at the lower rate, seconds of warm-up, and flags. */
     public static void main(String[] args) throws Exception {
-        OrdinaryDay day = new OrdinaryDay(Parts.numbers(args));
+        OrdinaryDay day = new OrdinaryDay(args);
         Predicate<String> chosen = Parts.chosen(args, "--near", "--zones");
         boolean rabbit = !List.of(args).contains("--no-peers")
                 && !Peer.installed(Peer.RABBITMQ).isEmpty();
@@ -63,7 +75,9 @@ public final class OrdinaryDay {
             Distribution.baseline().ifPresent(other -> systems.put("baseline", new FtqJobs(other, linked)));
             JobSystem ours = new FtqJobs(Distribution.ofSystemProperty(), linked);
             systems.put(FtqSystem.NAME, ours);
-            compare(systems, roundTrip, false);
+            if (linked || workers.test("--java")) {
+                compare(systems, roundTrip, false);
+            }
             if (linked) {
                 compareProducers(systems);
                 for (int round = 0; round < BACKLOG_ROUNDS; round++) {
@@ -72,7 +86,7 @@ public final class OrdinaryDay {
                             "workers that begin on a backlog: p99 is %.1f times the median",
                             BacklogStart.slowness(ours.servers())));
                 }
-            } else {
+            } else if (workers.test("--python")) {
                 // Python's client would move to the leader's advertised address, and so behind a link.
                 compare(systems, roundTrip, true);
             }
@@ -87,14 +101,16 @@ public final class OrdinaryDay {
             for (Map.Entry<String, JobSystem> each : systems.entrySet()) {
                 Arrivals load = new Arrivals(each.getValue(), python);
                 loads.put(each.getKey(), load);
-                boolean cold = !python && each.getValue() instanceof FtqJobs;
+                // Python's requests come in other combinations than Java's, for which the nodes compile again.
+                boolean cold = each.getValue() instanceof FtqJobs;
                 double share = load.warmUp(cold ? warmUpSeconds : 0);
                 if (cold) {
                     notes.add(String.format(
                             Locale.ROOT,
-                            "%s at %s: after the warm-up, compilers took %.0f %% of the nodes' CPU time",
+                            "%s at %s: after the warm-up with %s, compilers took %.0f %% of the nodes' CPU time",
                             each.getKey(),
                             roundTrip,
+                            python ? "Python" : "Java",
                             100 * share));
                 }
                 if (roundTrip.equals(ZONES)) {
@@ -102,9 +118,12 @@ public final class OrdinaryDay {
                 }
             }
             String row = roundTrip + (python ? " | Python | " : " | Java | ");
-            report(row + 300, inTurns(loads, (load, round) -> load.turn(300, seconds / 2, round)));
-            report(row + 100, inTurns(loads, (load, round) -> load.turn(100, seconds / 2, round)));
-            report(row + 30, inTurns(loads, (load, round) -> load.turn(30, seconds, round)));
+            for (int rate : RATES) {
+                double turnSeconds = rate < 100 ? seconds : seconds / 2;
+                if (rates.test(flag(rate))) {
+                    report(row + rate, inTurns(loads, (load, round) -> load.turn(rate, turnSeconds, round)));
+                }
+            }
         } finally {
             loads.values().forEach(Arrivals::close);
         }
