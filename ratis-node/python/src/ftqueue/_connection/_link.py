@@ -19,6 +19,7 @@ from ._green import GreenSelector
 from ._settings import Settings, split_address
 
 _NEXT_ADDRESS_SECONDS = 0.25  # RFC 8305
+_READ_BYTES = 256 << 10
 _NUMERIC_HOST = re.compile(r"[0-9.]+|[^:]*:.*")
 
 
@@ -30,7 +31,7 @@ class LinkError(Exception):
         self.denial = denial
 
 
-class Link(asyncio.Protocol):
+class Link(asyncio.BufferedProtocol):
     """Collects frames to send, and passes received ones to `receiver`. Confined to the thread of its event loop."""
 
     welcome: _codec.Welcome
@@ -48,6 +49,8 @@ class Link(asyncio.Protocol):
         self.receiver: Callable[[list[bytes]], None] = lambda bodies: None
         self.on_close: Callable[[], None] = lambda: None
         self._greeting: asyncio.Future[LinkError | None] = asyncio.get_running_loop().create_future()
+        #: Without it asyncio allocates as much for each read, which takes three system calls and a page fault.
+        self._buffer = memoryview(bytearray(_READ_BYTES))
         self._received = b""
         self._unsent: list[bytes] = []
 
@@ -110,7 +113,13 @@ class Link(asyncio.Protocol):
     def connection_lost(self, exc: Exception | None) -> None:
         self.close()
 
-    def data_received(self, data: bytes) -> None:
+    def get_buffer(self, sizehint: int) -> memoryview:
+        return self._buffer
+
+    def buffer_updated(self, nbytes: int) -> None:
+        self.data_received(self._buffer[:nbytes])
+
+    def data_received(self, data: bytes | memoryview) -> None:
         self.heard = True
         try:
             bodies, self._received = _codec.split_frames(self._received + data)
