@@ -37,7 +37,7 @@ class SequencerIT {
             assertThat(ftq.run("--connect", address, "-f", script.toString()))
                     .isEqualTo(new Ended(0, "1\na\n2\n2\n-5\n-1\n", ""));
             assertThat(ftq.run("queue", "pop", "jobs", "--wait", "5s")).isEqualTo(new Ended(0, "b\n", ""));
-            assertThat(ftq.run("queue", "push", "jobs", "x".repeat(2_000)).err())
+            assertThat(ftq.run("queue", "push", "jobs", "x".repeat(60_000)).err())
                     .contains("TOO_LARGE")
                     .hasLineCount(1);
             assertThat(ftq.run("sequencer", "local", "start", "--dir", directory)

@@ -245,7 +245,7 @@ class OutputContractIT {
         }
         assertThat(run.apply("batch show b --wait 1ms").code()).isEqualTo(3);
         String ack = "queue ack members " + id + "-1 --result ";
-        assertThat(run.apply(ack + "x".repeat(2_000)).err())
+        assertThat(run.apply(ack + "x".repeat(60_000)).err())
                 .contains("TOO_LARGE")
                 .hasLineCount(1);
         assertThat(run.apply("queue set members --keep-done 1h").err())
@@ -254,25 +254,6 @@ class OutputContractIT {
         assertThat(run.apply(ack + "ok").err()).contains("its result is not kept");
         assertThat(run.apply("queue status members " + id + " --wait 1m").err()).contains("ITEM_GONE");
         assertThat(run.apply("batch show b --wait 1m").out()).isEqualTo("b\tfinished\t0\t1\t0\n");
-    }
-
-    @Test
-    void aGroupRetriesAndDeletesMoreIdsThanOneDatagramCarries() {
-        List<String> queue = List.of("--dir", group(), "queue");
-        List<String> items = IntStream.range(0, 90).mapToObj(Integer::toString).toList();
-        ftq.run(join(queue, List.of("create", "many")));
-        ftq.run(join(queue, join(List.of("push", "many"), items)));
-        List<String> leases = firstColumn(join(queue, List.of("take", "many", "--count", "90")));
-        ftq.run(join(queue, join(List.of("reject", "many"), leases)));
-        List<String> ids = firstColumn(join(queue, List.of("items", "many", "--state", "dead")));
-
-        FtqCommand.Ended all = new FtqCommand.Ended(0, "90\n", "");
-        assertThat(ftq.run(join(queue, List.of("retry", "many", "--all")))).isEqualTo(all);
-        assertThat(ftq.run(join(queue, join(List.of("delete", "many"), ids)))).isEqualTo(all);
-    }
-
-    private static List<String> firstColumn(List<String> command) {
-        return ftq.run(command).out().lines().map(row -> row.split("\t")[0]).toList();
     }
 
     @Test

@@ -32,6 +32,9 @@ public record Envelope(
     public static final int MAX_COMMAND_BYTES =
             QueueCommand.MAX_BATCH_BYTES + QueueCommand.MAX_BATCH * Integer.BYTES + 1024;
 
+    /** The same in a sequencer group, where an envelope must fit one frame. */
+    public static final int MAX_GROUP_COMMAND_BYTES = 59_000;
+
     private static final byte[] EMPTY = new byte[0];
 
     /** What is asked of the session table. The code stands in log entries and must never change. */

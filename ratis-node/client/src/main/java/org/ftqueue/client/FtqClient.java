@@ -249,14 +249,6 @@ public final class FtqClient implements AutoCloseable {
     }
 
     /**
-     * The longest command that gets through, a push of many items for example; in a sequencer group it depends on the
-     * group's datagrams. Opens the session, and is exceptional as {@link #session}.
-     */
-    public CompletableFuture<Integer> maxCommandBytes() {
-        return session().thenApplyAsync(open -> dispatcher.route().maxCommandBytes(), dispatcher.thread());
-    }
-
-    /**
      * Lets the cluster keep the answers of the session: what is submitted next goes on in a new one, and {@link #ask} gets
      * them again until the old one expires. For a caller that has lost an answer; to be completed before the next command.
      */

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome.Applied;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
@@ -63,12 +64,9 @@ public final class Operations {
         this.overDatagrams = cluster.kind() == TargetKind.GROUP;
     }
 
-    /**
-     * Returns the size in bytes of the longest command, if each must fit into a datagram. Blocks until the target has told that size.
-     * Empty for a connection, which carries every valid command.
-     */
-    public OptionalInt datagramLimit() {
-        return overDatagrams ? OptionalInt.of(maxCommandBytes()) : OptionalInt.empty();
+    /** Returns the size in bytes of the longest command in a sequencer group. Empty for a cluster, which carries every valid command. */
+    public OptionalInt frameLimit() {
+        return overDatagrams ? OptionalInt.of(Envelope.MAX_GROUP_COMMAND_BYTES) : OptionalInt.empty();
     }
 
     /** An applied operation; {@code request} is empty for reads. */
@@ -226,16 +224,6 @@ public final class Operations {
     /** Reads what the connected node has, to explain another answer. It adds nothing to the log. */
     public Done glance(Query query) {
         return await(client.staleRead(query));
-    }
-
-    /** The longest command that can be sent. */
-    private int maxCommandBytes() {
-        shell.clients().usesSession(client);
-        try {
-            return client.maxCommandBytes().get();
-        } catch (InterruptedException | ExecutionException e) {
-            throw Failures.of(e);
-        }
     }
 
     /** Every node takes its digests at the position of the answer. */

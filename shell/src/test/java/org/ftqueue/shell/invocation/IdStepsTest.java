@@ -10,11 +10,15 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.Seen;
+import org.ftqueue.api.SeenJob;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
@@ -30,23 +34,20 @@ class IdStepsTest {
     }
 
     @Test
-    void aRequestHasAsManyIdsAsFit() {
+    void theLongestRequestWithIdsFitsASequencerGroup() {
         QueueRef queue = QueueRef.of(Label.of("q".repeat(Label.MAX_BYTES)));
-        Function<List<ItemId>, QueueCommand> retry = ids -> new QueueCommand.RetryItems(queue, ids);
-        for (int room = 1_250; room < 1_290; room++) {
-            int most = IdSteps.mostIds(retry, room);
-            assertThat(QueueOps.encode(retry.apply(ids(most))).length).isLessThanOrEqualTo(room);
-            assertThat(QueueOps.encode(retry.apply(ids(most + 1))).length).isGreaterThan(room);
-        }
-        assertThat(IdSteps.mostIds(retry, 10)).isEqualTo(1);
-        assertThat(IdSteps.mostIds(retry, Envelope.MAX_COMMAND_BYTES)).isEqualTo(QueueCommand.MAX_IDS);
+        Seen.Jobs seen = new Seen.Jobs(ids(QueueCommand.MAX_IDS).stream()
+                .map(id -> new Seen.Job(new SeenJob(id, 0, 0), ItemState.DEAD))
+                .toList());
+        var retry = new JobCommand.IfUnchanged(seen, new JobCommand.RetryFromStart(queue, seen.ids()));
+        assertThat(QueueOps.encode(retry).length).isLessThanOrEqualTo(Envelope.MAX_GROUP_COMMAND_BYTES);
     }
 
     @Test
     void aQueueThatHoldsLessThanOneRequestIsFilledInOrder() {
         List<ItemId> queue = new ArrayList<>();
         Failure full = rejected(Reason.LIMIT_EXCEEDED);
-        assertThatThrownBy(() -> IdSteps.sendUntilFull(ids(1_000), 1_000, step -> {
+        assertThatThrownBy(() -> IdSteps.sendUntilFull(ids(1_000), step -> {
                     if (queue.size() + step.size() > 100) {
                         throw full;
                     }
@@ -60,13 +61,13 @@ class IdStepsTest {
     void anotherFailureIsNotSentAgain() {
         List<Integer> sizes = new ArrayList<>();
         Failure denied = rejected(Reason.ACCESS_DENIED);
-        assertThatThrownBy(() -> IdSteps.sendUntilFull(ids(200), 70, step -> {
+        assertThatThrownBy(() -> IdSteps.sendUntilFull(ids(2_600), step -> {
                     sizes.add(step.size());
                     if (sizes.size() == 3) {
                         throw denied;
                     }
                 }))
                 .isSameAs(denied);
-        assertThat(sizes).containsExactly(70, 70, 60);
+        assertThat(sizes).containsExactly(1_000, 1_000, 600);
     }
 }

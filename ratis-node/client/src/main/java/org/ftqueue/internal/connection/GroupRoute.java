@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -16,7 +17,8 @@ import org.ftqueue.internal.env.DatagramEndpoint;
 import org.ftqueue.internal.env.EventThread;
 import org.ftqueue.internal.env.NameResolver;
 import org.ftqueue.internal.env.Randomness;
-import org.ftqueue.internal.udp.DatagramLimit;
+import org.ftqueue.internal.udp.FrameLimit;
+import org.ftqueue.internal.udp.FrameParts;
 import org.ftqueue.internal.udp.FrameSender;
 import org.ftqueue.internal.udp.GroupHandshake;
 import org.ftqueue.internal.udp.GroupHandshake.Group;
@@ -107,17 +109,14 @@ final class GroupRoute implements Route, DatagramEndpoint.Handler {
     }
 
     @Override
-    public int maxCommandBytes() {
-        return DatagramLimit.maxCommandBytes(maxPayloadBytes());
-    }
-
-    @Override
     public Optional<Outcome> tooLarge(int commandBytes) {
-        return DatagramLimit.check(commandBytes, maxPayloadBytes());
+        return commandBytes > Envelope.MAX_GROUP_COMMAND_BYTES
+                ? Optional.of(FrameLimit.refusal(commandBytes))
+                : Optional.empty();
     }
 
-    private int maxPayloadBytes() {
-        return handshake.group().orElseThrow().datagramBytes() - PacketCodec.DATA_OVERHEAD_BYTES;
+    private int datagramBytes() {
+        return handshake.group().orElseThrow().datagramBytes();
     }
 
     @Override
@@ -182,7 +181,7 @@ final class GroupRoute implements Route, DatagramEndpoint.Handler {
     private void perform(List<SenderAction> actions) {
         for (SenderAction action : actions) {
             if (action instanceof SenderAction.SendToAll all) {
-                transmit(all.frame(), members);
+                FrameParts.cut(all.frame(), datagramBytes()).forEach(packet -> transmit(packet, members));
             } else if (action instanceof SenderAction.SendTo one) {
                 transmit(one.read(), List.of(members.get(one.member())));
             } else if (action instanceof SenderAction.Answer answer) {
@@ -302,7 +301,7 @@ final class GroupRoute implements Route, DatagramEndpoint.Handler {
     private void begin(List<NodeAddress> named) {
         addresses.addAll(named);
         members = named.stream().map(MemberAddress::new).toList();
-        frames = new FrameSender(members.size(), maxPayloadBytes(), randomness);
+        frames = new FrameSender(members.size(), datagramBytes() - PacketCodec.DATA_OVERHEAD_BYTES, randomness);
         reads = new LocalReads(members.size(), randomness);
         answers.clear();
         wasReady = false;

@@ -2,7 +2,6 @@ package org.ftqueue.internal.connection;
 
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.ClientOptions;
@@ -117,11 +116,6 @@ public interface Route {
 
     /** Notes the cluster's level from an answer of the connected node. */
     default void heardOf(Level level) {}
-
-    /** The longest command that can be carried. Only while {@link #isReady}. */
-    default int maxCommandBytes() {
-        return Envelope.MAX_COMMAND_BYTES;
-    }
 
     /** Why a command of so many bytes cannot be carried; empty if it can. Only while {@link #isReady}. */
     default Optional<Outcome> tooLarge(int commandBytes) {

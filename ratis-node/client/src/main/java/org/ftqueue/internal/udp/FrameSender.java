@@ -177,7 +177,7 @@ public final class FrameSender {
                 fill(vacant, requests, nowNanos);
             }
         }
-        while (!waiting.isEmpty() && !window.full()) {
+        while (!waiting.isEmpty() && !window.full(maxPayloadBytes)) {
             List<Request> requests = pack();
             if (!requests.isEmpty()) {
                 transmit(window.add(requests, payload.finishWantingDetails()), timer.firstWait(), nowNanos);
@@ -185,7 +185,7 @@ public final class FrameSender {
         }
     }
 
-    /** Takes as many requests from the front as one datagram carries, into {@link #payload}. */
+    /** Takes as many requests from the front as one datagram carries, or one longer request, into {@link #payload}. */
     private List<Request> pack() {
         List<Request> requests = new ArrayList<>();
         while (!waiting.isEmpty() && payload.add(waiting.peek().envelope())) {
@@ -194,7 +194,7 @@ public final class FrameSender {
         if (requests.isEmpty() && !waiting.isEmpty()) {
             Request tooLarge = waiting.poll();
             int bytes = tooLarge.envelope().command().length;
-            actions.add(new SenderAction.Answer(tooLarge.correlation(), DatagramLimit.refusal(bytes, maxPayloadBytes)));
+            actions.add(new SenderAction.Answer(tooLarge.correlation(), FrameLimit.refusal(bytes)));
         }
         return requests;
     }

@@ -21,8 +21,13 @@ final class FrameWindow {
         this.client = client;
     }
 
-    boolean full() {
-        return next - acknowledgedThrough > SIZE;
+    /** Returns whether it has {@link #SIZE} frames, or the unanswered ones fill as many datagrams of this payload. */
+    boolean full(int datagramPayloadBytes) {
+        long bytes = 0;
+        for (long sequence = acknowledgedThrough + 1; sequence < next; sequence++) {
+            bytes += bySequence[slot(sequence)].payloadBytes();
+        }
+        return next - acknowledgedThrough > SIZE || bytes >= (long) SIZE * datagramPayloadBytes;
     }
 
     /** Every frame up to this one was answered. */

@@ -44,6 +44,11 @@ final class OutstandingFrame {
         return requests;
     }
 
+    /** Returns 0 unless it is sent and unanswered. */
+    int payloadBytes() {
+        return payload.length;
+    }
+
     int attempt() {
         return attempt;
     }

@@ -2,7 +2,7 @@ package org.ftqueue.internal.udp;
 
 import java.util.Optional;
 
-/** The parts of one answer, in whatever order they come, each once or more often. */
+/** The parts of one answer or frame, in whatever order they come, each once or more often. */
 final class Reassembler {
     private byte[][] parts = new byte[0][];
     private int missing;

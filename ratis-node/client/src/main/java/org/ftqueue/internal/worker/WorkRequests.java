@@ -30,9 +30,6 @@ import org.ftqueue.internal.wire.queue.GroupOps;
 
 /** Takes items and gives them back for one worker. Confined to the client's thread; its futures complete there, and never exceptionally. */
 public final class WorkRequests {
-    /** Fits one datagram of a sequencer group. */
-    private static final int SHORT_REASON_LENGTH = 120;
-
     private final Requests client;
     private final WorkOptions options;
     private final Consumer<Optional<String>> trouble;
@@ -169,13 +166,7 @@ public final class WorkRequests {
         if (isRefused(refusal, Reason.ACCESS_DENIED)) {
             return untouched(back.lease());
         }
-        String reason = back.reason();
-        if (isRefused(refusal, Reason.TOO_LARGE) && reason.length() > SHORT_REASON_LENGTH) {
-            reason = reason.substring(0, SHORT_REASON_LENGTH);
-        } else if (isRefused(refusal, Reason.TOO_LARGE) || isRefused(refusal, Reason.NO_SPACE)) {
-            reason = "";
-        }
-        return back.because(reason);
+        return isRefused(refusal, Reason.TOO_LARGE) || isRefused(refusal, Reason.NO_SPACE) ? back.because("") : back;
     }
 
     /** After any other refusal the lease expires, which has the effect of a release. */

@@ -146,15 +146,15 @@ class GroupRouteTest extends ClientFixture {
     }
 
     @Test
-    void anItemThatFitsNoDatagramIsTooLargeAndCostsNoNumber() throws Exception {
+    void anItemThatFitsNoFrameIsTooLargeAndCostsNoNumber() throws Exception {
         FakeGroup group = group((number, frame) -> Said.REPLIED);
         FtqClient client = client(group);
 
-        Outcome.Rejected tooLarge = assertRejected(client.submit(new QueueCommand.Push(QUEUE, List.of(new byte[600]))));
+        Outcome.Rejected tooLarge = assertRejected(client.submit(new QueueCommand.Push(QUEUE, List.of(new byte[59_000]))));
         Answer next = answer(push(client, 1));
 
         assertThat(tooLarge.reason()).isEqualTo(Reason.TOO_LARGE);
-        assertThat(tooLarge.hint()).contains("600");
+        assertThat(tooLarge.hint()).contains("at most 59000");
         assertThat(next.request().orElseThrow().number()).isEqualTo(1);
     }
 

@@ -13,6 +13,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.internal.wire.datagram.FrameId;
 import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.internal.wire.datagram.PacketCodec;
 import org.ftqueue.internal.wire.datagram.RefusalReason;
 import org.ftqueue.internal.wire.datagram.ReplyList;
 import org.ftqueue.internal.wire.datagram.RequestList;
@@ -53,14 +54,25 @@ class FrameSenderTest {
     }
 
     @Test
-    void aRequestThatFitsNoDatagramIsRefused() {
-        sender.add(1, Envelope.read(Machine.QUEUE, new byte[PAYLOAD_BYTES]));
+    void aRequestThatFitsNoFrameIsRefused() {
+        sender.add(1, Envelope.read(Machine.QUEUE, new byte[PacketCodec.MAX_PAYLOAD_BYTES]));
         sender.add(2, request(2));
 
         List<SenderAction> actions = sender.flush(now);
 
         assertThat(rejection(actions, 1).reason()).isEqualTo(Reason.TOO_LARGE);
         assertThat(correlations(only(frames(actions)))).containsExactly(2L);
+    }
+
+    @Test
+    void longRequestsHaveFramesOfTheirOwnAndFillTheWindowByTheirDatagrams() {
+        for (int request = 1; request <= 10; request++) {
+            sender.add(request, Envelope.read(Machine.QUEUE, new byte[FrameWindow.SIZE / 4 * PAYLOAD_BYTES]));
+        }
+
+        assertThat(frames(sender.flush(now)))
+                .hasSize(4)
+                .allSatisfy(frame -> assertThat(RequestList.decode(frame.payload())).hasSize(1));
     }
 
     @Test

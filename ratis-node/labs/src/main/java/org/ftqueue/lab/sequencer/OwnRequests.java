@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.internal.udp.FrameLimit;
 import org.ftqueue.internal.wire.datagram.RequestList;
 
 /** Requests of this process: packed into frames as there is room, answered when these are delivered here. Thread-safe. */
@@ -65,10 +66,7 @@ public final class OwnRequests implements FrameSource {
         synchronized (this) {
             full = fill(tooLong);
         }
-        tooLong.forEach(request -> request.answer()
-                .accept(Outcome.rejected(
-                        Reason.TOO_LARGE,
-                        request.envelope().command().length + " bytes do not fit one datagram of this group")));
+        tooLong.forEach(request -> request.answer().accept(FrameLimit.refusal(request.envelope().command().length)));
         if (building.isEmpty() || !full && !evenIfNotFull) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package org.ftqueue.lab.sequencer;
 
 import java.net.InetSocketAddress;
+import org.ftqueue.internal.udp.FrameParts;
 import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.internal.wire.datagram.Header;
 import org.ftqueue.internal.wire.datagram.Packet;
@@ -43,14 +44,16 @@ final class PacketSender {
 
     /** To every other member. */
     void toMembers(Packet packet) {
-        encode(packet);
         if (group.multicast().isPresent()) {
-            send(group.multicast().get());
+            to(group.multicast().get(), packet);
             return;
         }
-        for (int member = 0; member < members.size(); member++) {
-            if (member != group.self()) {
-                send(members.address(member));
+        for (Packet part : FrameParts.cut(packet, group.datagramBytes())) {
+            encode(part);
+            for (int member = 0; member < members.size(); member++) {
+                if (member != group.self()) {
+                    send(members.address(member));
+                }
             }
         }
     }
@@ -60,11 +63,13 @@ final class PacketSender {
     }
 
     void to(InetSocketAddress address, Packet packet) {
-        encode(packet);
-        send(address);
+        for (Packet part : FrameParts.cut(packet, group.datagramBytes())) {
+            encode(part);
+            send(address);
+        }
     }
 
-    /** The packet as it would be sent now. */
+    /** The packet with the present header, and in one piece. */
     byte[] datagram(Packet packet) {
         encode(packet);
         return out.toByteArray();

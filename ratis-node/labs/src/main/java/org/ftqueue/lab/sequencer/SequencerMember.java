@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.udp.FrameParts;
 import org.ftqueue.internal.wire.datagram.Datagram;
 import org.ftqueue.internal.wire.datagram.Decoded;
 import org.ftqueue.internal.wire.datagram.Drop;
@@ -35,6 +36,7 @@ public final class SequencerMember implements AutoCloseable {
     private final GroupLog log;
     private final GroupIdentity identity;
     private final Traffic traffic = new Traffic();
+    private final FrameParts frameParts = new FrameParts();
     private final MemberList members;
     private final Admission admission;
     private final MembershipHandler membership;
@@ -240,6 +242,8 @@ public final class SequencerMember implements AutoCloseable {
         }
         if (packet instanceof Packet.Protocol protocol) {
             return protocol(header, protocol, from, nowNanos);
+        } else if (packet instanceof Packet.DataPart part) {
+            return frameParts.add(part).map(frame -> protocol(header, frame, from, nowNanos)).orElse(null);
         } else if (packet instanceof Packet.Hello hello) {
             hello(header, hello, from, nowNanos);
         } else if (packet instanceof Packet.Refused refused) {

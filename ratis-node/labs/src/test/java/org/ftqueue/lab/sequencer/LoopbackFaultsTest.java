@@ -36,7 +36,8 @@ class LoopbackFaultsTest {
                     group.members().stream().map(LoopbackSession::new).toList();
             for (int push = 0; push < PUSHES; push++) {
                 for (LoopbackSession session : sessions) {
-                    session.push("item " + push);
+                    // Some frames have several datagrams, which the members forward and repair.
+                    session.push("item " + push + "x".repeat(push % 40 == 7 ? 9_000 : 0));
                 }
             }
             sessions.forEach(LoopbackSession::awaitApplied);

@@ -56,8 +56,8 @@ class OwnRequestsTest {
     }
 
     @Test
-    void whatFitsNoDatagramIsRejectedAndDoesNotHoldUpTheRest() {
-        CompletableFuture<Outcome> tooLong = add(read(1_400));
+    void whatFitsNoFrameIsRejectedAndDoesNotHoldUpTheRest() {
+        CompletableFuture<Outcome> tooLong = add(read(60_000));
         CompletableFuture<Outcome> next = add(read(1));
         assertThat(requestsIn(requests.next(true))).isEqualTo(1);
         assertThat(((Outcome.Rejected) tooLong.join()).reason()).isEqualTo(Reason.TOO_LARGE);

@@ -73,12 +73,11 @@ final class CauseChange {
 
     private void change(FailureGroup group, FailureSource source, ItemFilter filter, Progress progress) {
         QueueRef queue = QueueRef.of(group.queue());
-        int mostIds = ListedJobs.mostInOneRequest(jobs -> request(queue, source, jobs), operations);
         new ItemListing(operations::readNow, group.in(source).count(), Cause.BODY_BYTES)
                 .withFullPages()
                 .list(queue, source.limit(filter), group.selection(source)::has, jobs -> {
                     IdSteps.sendUntilFull(
-                            jobs.stream().map(Seen.Job::of).toList(), mostIds, step -> send(queue, source, step));
+                            jobs.stream().map(Seen.Job::of).toList(), step -> send(queue, source, step));
                     progress.reached(changed);
                 });
     }

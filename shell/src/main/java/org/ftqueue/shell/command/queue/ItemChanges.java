@@ -50,7 +50,7 @@ final class ItemChanges {
         // --request-id.
         this.mostIds = command.apply(ids.subList(0, 1)) instanceof JobCommand.RetryFromStart
                 ? 1
-                : IdSteps.mostIds(command, operations);
+                : QueueCommand.MAX_IDS;
         this.last = work.run(failure -> position(failure, name, ids.subList(states.size(), ids.size())), () -> {
             Operations.Done done = step(ids, command);
             while (states.size() < ids.size()) {

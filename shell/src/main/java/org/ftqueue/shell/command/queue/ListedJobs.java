@@ -22,13 +22,4 @@ final class ListedJobs {
                 ? new JobCommand.IfUnchanged(seen, new JobCommand.RetryFromStart(queue, seen.ids()))
                 : new QueueCommand.RetryItems(queue, seen.ids());
     }
-
-    /** As {@link IdSteps#mostIds}. */
-    static int mostInOneRequest(Function<List<Seen.Job>, QueueCommand> request, Operations operations) {
-        return IdSteps.mostIds(
-                ids -> request.apply(ids.stream()
-                        .map(id -> new Seen.Job(new SeenJob(id, 0, 0), ItemState.DEAD))
-                        .toList()),
-                operations);
-    }
 }

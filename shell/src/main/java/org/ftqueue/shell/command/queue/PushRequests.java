@@ -34,7 +34,7 @@ final class PushRequests {
     }
 
     private boolean fits(QueueCommand command) {
-        OptionalInt limit = operations.datagramLimit();
+        OptionalInt limit = operations.frameLimit();
         return limit.isEmpty() || QueueOps.encode(command).length <= limit.getAsInt();
     }
 

@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Add items at the tail of a queue. Prints nothing unless the output is a terminal.",
             "Up to 10,000 items and 1 MiB are pushed atomically; more are pushed in several requests, in order.",
-            "In a sequencer group, a request is limited to one datagram.",
+            "In a sequencer group, a request has at most 59,000 bytes.",
             "With --file, each line is an item. A byte-order mark and trailing carriage returns are removed, and",
             "the text is converted to UTF-8. Binary input, empty lines, parts of JSON and exports are refused;",
             "--raw pushes the bytes between line feeds unchanged. Items after -- are never examined.",
@@ -239,10 +239,10 @@ final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesIt
     private void limit(ItemBatches batches, QueueRef queue, PushOptions options, Operations operations) {
         // Each item stores the attributes, so they count for each.
         int attributeBytes = options.attributes().storedBytes();
-        OptionalInt datagram = operations.datagramLimit();
-        if (datagram.isPresent()) {
+        OptionalInt frame = operations.frameLimit();
+        if (frame.isPresent()) {
             var longest = new QueueCommand.PushForIds(new QueueCommand.Push(queue, List.of(new byte[0]), options));
-            batches.limit(datagram.getAsInt() - QueueOps.encode(longest).length, Integer.BYTES + attributeBytes);
+            batches.limit(frame.getAsInt() - QueueOps.encode(longest).length, Integer.BYTES + attributeBytes);
         } else {
             batches.limit(QueueCommand.MAX_BATCH_BYTES, attributeBytes);
         }

@@ -161,7 +161,6 @@ final class QueueRetry extends ShellCommand implements DashedWords, Trait.TakesJ
         private final QueueRef queue;
         private final Operations operations;
         private final ItemListing listing;
-        private final int mostIds;
         private Optional<Operations.Done> last = Optional.empty();
         private long count;
         private long withoutOrigin;
@@ -169,7 +168,6 @@ final class QueueRetry extends ShellCommand implements DashedWords, Trait.TakesJ
         Retries(QueueRef queue, Operations operations) {
             this.queue = queue;
             this.operations = operations;
-            this.mostIds = ListedJobs.mostInOneRequest(jobs -> ListedJobs.retry(queue, jobs, fromStart), operations);
             this.listing = new ItemListing(operations::readNow, Long.MAX_VALUE, 0);
         }
 
@@ -179,7 +177,7 @@ final class QueueRetry extends ShellCommand implements DashedWords, Trait.TakesJ
                     filter,
                     wanted,
                     items -> IdSteps.sendUntilFull(
-                            items.stream().map(Seen.Job::of).toList(), mostIds, this::retry));
+                            items.stream().map(Seen.Job::of).toList(), this::retry));
         }
 
         private void retry(List<Seen.Job> jobs) {

@@ -31,6 +31,20 @@ public sealed interface Packet {
     }
 
     /**
+     * One part of a {@link Data} that does not fit a datagram.
+     *
+     * @param checksum the CRC32C of the whole payload
+     * @param part     of {@code parts}, from 0
+     * @param slice    the frame with only this part of its payload
+     */
+    record DataPart(int checksum, int part, int parts, Data slice) implements Packet {
+        public DataPart {
+            check(part >= 0 && part < parts && parts >= 2 && parts <= 0xFF, "no such part");
+            check((parts - 1) * slice.payload().length < PacketCodec.MAX_PAYLOAD_BYTES, "too long for a frame");
+        }
+    }
+
+    /**
      * Number {@code number} is these frames. Made once, by member {@code number mod n}; anybody may repeat it.
      *
      * @param stampNanos replicated time: that of the number before and what passed at the issuer since it delivered that

@@ -44,18 +44,13 @@ public final class PacketBodies {
             case LEAVE_QUERY -> out.u64(((Packet.LeaveQuery) packet).correlation());
             case DIGEST_QUERY -> digestQuery(out, (Packet.DigestQuery) packet);
             case DIGEST_REPORT -> digestReport(out, (Packet.DigestReport) packet);
+            case DATA_PART -> dataPart(out, (Packet.DataPart) packet);
         }
     }
 
     static Packet decode(WireReader in, PacketType type) {
         return switch (type) {
-            case DATA ->
-                new Packet.Data(
-                        frameId(in),
-                        in.count64("acknowledged through"),
-                        in.count32("attempt", Integer.MAX_VALUE),
-                        replyTo(in),
-                        in.rest());
+            case DATA -> data(in);
             case ORDER -> new Packet.Order(in.count64("number"), in.count64("stamp"), frameIds(in));
             case REPLY ->
                 new Packet.Reply(frameId(in), in.count64("number"), in.u16("part"), in.u16("parts"), in.rest());
@@ -99,10 +94,25 @@ public final class PacketBodies {
                 new Packet.DigestReport(
                         in.i64("correlation"),
                         in.flag("has digests") ? Optional.of(StatusCodec.decodeDigest(in.rest())) : Optional.empty());
+            case DATA_PART -> new Packet.DataPart(in.i32("checksum"), in.u8("part"), in.u8("parts"), data(in));
         };
     }
 
     // ---- ordering
+
+    private static Packet.Data data(WireReader in) {
+        return new Packet.Data(
+                frameId(in),
+                in.count64("acknowledged through"),
+                in.count32("attempt", Integer.MAX_VALUE),
+                replyTo(in),
+                in.rest());
+    }
+
+    private static void dataPart(WireWriter out, Packet.DataPart part) {
+        out.u32(part.checksum()).u8(part.part()).u8(part.parts());
+        data(out, part.slice());
+    }
 
     private static void data(WireWriter out, Packet.Data data) {
         frameId(out, data.id());

@@ -31,6 +31,12 @@ public final class PacketCodec {
     /** Of a DATA, around its payload. */
     public static final int DATA_OVERHEAD_BYTES = OVERHEAD_BYTES + 46;
 
+    /** Of a DATA_PART, around its part of the payload. */
+    public static final int DATA_PART_OVERHEAD_BYTES = DATA_OVERHEAD_BYTES + 6;
+
+    /** The longest payload of a frame, in every group. */
+    public static final int MAX_PAYLOAD_BYTES = MAX_DATAGRAM_BYTES - DATA_OVERHEAD_BYTES;
+
     /** Of an ORDER, around its frames. */
     public static final int ORDER_OVERHEAD_BYTES = OVERHEAD_BYTES + 18;
 
@@ -141,7 +147,8 @@ public final class PacketCodec {
         }
         Packet packet = PacketBodies.decode(in, type);
         in.expectEnd("packet");
-        if (packet instanceof Packet.Data data && fromNobody(header, data)) {
+        Packet carried = packet instanceof Packet.DataPart part ? part.slice() : packet;
+        if (carried instanceof Packet.Data data && fromNobody(header, data)) {
             return Drop.MALFORMED;
         }
         return new Datagram(header, packet);

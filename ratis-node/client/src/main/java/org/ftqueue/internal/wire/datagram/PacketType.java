@@ -23,7 +23,8 @@ public enum PacketType {
     STATE_PART(19, Packet.StatePart.class, Sender.MEMBER),
     LEAVE_QUERY(20, Packet.LeaveQuery.class, Sender.STRANGER),
     DIGEST_QUERY(21, Packet.DigestQuery.class, Sender.STRANGER),
-    DIGEST_REPORT(22, Packet.DigestReport.class, Sender.MEMBER);
+    DIGEST_REPORT(22, Packet.DigestReport.class, Sender.MEMBER),
+    DATA_PART(23, Packet.DataPart.class, Sender.ANYBODY);
 
     /** Who may send it. */
     enum Sender {

@@ -28,7 +28,7 @@ public final class RequestList {
         private final int maxPayloadBytes;
         private int count;
 
-        /** @param maxPayloadBytes no payload becomes longer */
+        /** @param maxPayloadBytes a payload is longer only if it has a single request */
         public Builder(int maxPayloadBytes) {
             this.maxPayloadBytes = maxPayloadBytes;
         }
@@ -36,8 +36,9 @@ public final class RequestList {
         /** @return false if it does not fit any more; nothing has changed then */
         public boolean add(Envelope request) {
             int mark = requests.length();
+            int mostBytes = count == 0 ? PacketCodec.MAX_PAYLOAD_BYTES : maxPayloadBytes;
             EnvelopeCodec.encodeWithoutFingerprint(requests, request);
-            if (COUNT_BYTES + requests.length() > maxPayloadBytes || count == MAX_REQUESTS) {
+            if (COUNT_BYTES + requests.length() > mostBytes || count == MAX_REQUESTS) {
                 requests.truncate(mark);
                 return false;
             }
@@ -71,7 +72,7 @@ public final class RequestList {
     }
 
     public static byte[] encode(List<Envelope> requests) {
-        Builder builder = new Builder(PacketCodec.MAX_DATAGRAM_BYTES - PacketCodec.DATA_OVERHEAD_BYTES);
+        Builder builder = new Builder(PacketCodec.MAX_PAYLOAD_BYTES);
         for (Envelope request : requests) {
             if (!builder.add(request)) {
                 throw new WireException(requests.size() + " requests do not fit one frame");

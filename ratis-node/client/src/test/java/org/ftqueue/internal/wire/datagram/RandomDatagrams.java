@@ -42,6 +42,11 @@ public final class RandomDatagrams {
                 FrameId id = clientFrame();
                 yield new Packet.Data(id, number() % id.sequence(), (int) count() >>> 1, address(), bytes());
             }
+            case DATA_PART -> {
+                int parts = 2 + random.nextInt(100);
+                yield new Packet.DataPart(
+                        random.nextInt(), random.nextInt(parts), parts, (Packet.Data) packet(PacketType.DATA));
+            }
             case ORDER -> new Packet.Order(number(), count(), list(this::frame));
             case REPLY -> {
                 int parts = 1 + random.nextInt(0xFFFF);

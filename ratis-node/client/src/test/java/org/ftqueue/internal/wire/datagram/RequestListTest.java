@@ -65,7 +65,14 @@ class RequestListTest {
         assertThat(RequestList.decode(builder.finish()))
                 .extracting(Envelope::number)
                 .containsExactly(3L);
-        assertThat(builder.add(command(4, 0, 100))).isFalse();
+    }
+
+    @Test
+    void onlyASingleRequestMakesALongerPayload() {
+        RequestList.Builder builder = new RequestList.Builder(100);
+        assertThat(builder.add(command(1, 0, PacketCodec.MAX_PAYLOAD_BYTES))).isFalse();
+        assertThat(builder.add(command(Long.MAX_VALUE, Long.MAX_VALUE - 1, Envelope.MAX_GROUP_COMMAND_BYTES))).isTrue();
+        assertThat(builder.add(command(2, 0, 0))).isFalse();
     }
 
     @Test

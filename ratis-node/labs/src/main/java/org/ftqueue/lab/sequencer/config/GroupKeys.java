@@ -27,7 +27,7 @@ public final class GroupKeys {
             "datagramBytes",
             ValueType.whole(GroupConfig.MIN_DATAGRAM_BYTES, GroupConfig.MAX_DATAGRAM_BYTES, "bytes"),
             GroupConfig.USUAL_DATAGRAM_BYTES,
-            "The most that one UDP datagram carries, and so about the largest item. Above 1452 a network"
+            "The most that one UDP datagram carries. Above 1452 a network"
                     + " fragments datagrams, and one lost fragment loses the datagram; on loopback 60000 is faster.");
     static final ConfigKey<Boolean> STRICT = otherwise(
             Section.TOP,

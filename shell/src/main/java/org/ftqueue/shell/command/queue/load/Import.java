@@ -97,7 +97,7 @@ final class Import {
     }
 
     private Load checkAndLoad(int queueId) throws IOException {
-        int maxBytes = operations.datagramLimit().orElse(Envelope.MAX_COMMAND_BYTES) - TRANSACTION_BYTES;
+        int maxBytes = operations.frameLimit().orElse(Envelope.MAX_COMMAND_BYTES) - TRANSACTION_BYTES;
         try (Spool spool = new Spool(shell.temporaryDirectory())) {
             check(QueueRef.of(queueId), maxBytes, spool);
             ImportKey key = plan.key().map(name -> checkedKey(name, queueId)).orElse(null);
@@ -126,7 +126,7 @@ final class Import {
     }
 
     private void check(QueueRef queue, int maxBytes, Spool spool) throws IOException {
-        boolean inDatagrams = operations.datagramLimit().isPresent();
+        boolean inGroup = operations.frameLimit().isPresent();
         List<String> remarks = new ArrayList<>();
         NotKept notKept = new NotKept(plan.batch());
         input.read(job -> {
@@ -137,7 +137,7 @@ final class Import {
                     queue,
                     List.of(job.body()),
                     plan.batch().map(job.options()::inBatch).orElse(job.options())));
-            if (inDatagrams) {
+            if (inGroup) {
                 checkForGroup(job, Integer.BYTES + push.length, maxBytes);
             }
             fingerprint.update(push);
@@ -166,7 +166,7 @@ final class Import {
         if (bytes > maxBytes) {
             throw file.mistake(
                     job.line(),
-                    "the record takes " + bytes + " bytes, and a datagram of this sequencer group carries " + maxBytes);
+                    "the record takes " + bytes + " bytes, and a sequencer group carries at most " + maxBytes);
         } else if (job.options().dueAt().isPresent()) {
             throw file.mistake(job.line(), "a sequencer group has no time of day; use delay instead of dueAt");
         }

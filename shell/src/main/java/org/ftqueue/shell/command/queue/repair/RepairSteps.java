@@ -45,8 +45,8 @@ public final class RepairSteps {
         this.fromStart = fromStart;
         this.shell = shell;
         this.operations = operations;
-        OptionalInt datagram = operations.datagramLimit();
-        this.maxBytes = datagram.isPresent() ? datagram.getAsInt() - REQUEST_HEAD_BYTES : QueueCommand.MAX_BATCH_BYTES;
+        OptionalInt frame = operations.frameLimit();
+        this.maxBytes = frame.isPresent() ? frame.getAsInt() - REQUEST_HEAD_BYTES : QueueCommand.MAX_BATCH_BYTES;
     }
 
     /** Adds a job to the next request. Sends the earlier jobs first if that request is full. */
@@ -61,7 +61,7 @@ public final class RepairSteps {
 
     /** Sends the jobs that were added. Throws a {@link Failure} at the first that does not fit its queue. */
     public void flush() {
-        IdSteps.sendUntilFull(waiting, waiting.size(), this::send);
+        IdSteps.sendUntilFull(waiting, this::send);
         waiting.clear();
         waitingBytes = 0;
     }
