@@ -78,8 +78,17 @@ class SequencerClientIT {
 
     @Test
     void aFileKeepsItsOrderWhileDatagramsAreLost() throws Exception {
-        scenario.group(3, "--loss=0.2", "--duplicate=0.1", "--reorder=0.1", "--direction=in", "--seed=" + scenario.seed()).start();
-        String lines = IntStream.rangeClosed(1, 3_000).mapToObj(i -> "%080d\n".formatted(i)).collect(Collectors.joining());
+        scenario.group(
+                        3,
+                        "--loss=0.2",
+                        "--duplicate=0.1",
+                        "--reorder=0.1",
+                        "--direction=in",
+                        "--seed=" + scenario.seed())
+                .start();
+        String lines = IntStream.rangeClosed(1, 3_000)
+                .mapToObj(i -> "%080d\n".formatted(i))
+                .collect(Collectors.joining());
         Path file = Files.writeString(scenario.home().resolve("items.txt"), lines);
         scenario.ftq().run("queue", "create", "jobs");
 

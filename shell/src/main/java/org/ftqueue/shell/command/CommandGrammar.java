@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.GlobalOptions;
-import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.repl.Grammar;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,29 +24,24 @@ public class CommandGrammar implements Grammar {
     @Override
     public List<Named> commands(List<String> words) {
         List<Named> commands = new ArrayList<>();
-        Optional<Class<?>> group = Optional.empty();
+        Map<String, Class<?>> subcommands = Map.of();
         for (int at = 0; at < words.size(); at++) {
             String word = words.get(at);
-            Optional<Class<?>> type =
-                    group.flatMap(parent -> subcommand(parent, word)).or(() -> CommandTree.topLevel(word));
-            if (type.isEmpty()) {
+            Class<?> type = subcommands.containsKey(word)
+                    ? subcommands.get(word)
+                    : CommandTree.topLevel(word).orElse(null);
+            if (type == null) {
                 continue;
             }
-            group = type.filter(named -> named.isAnnotationPresent(Subcommands.class));
-            if (group.isEmpty()) {
-                commands.add(new Named(type.get(), at + 1));
+            subcommands = CommandTree.subcommands(type);
+            if (subcommands.isEmpty()) {
+                commands.add(new Named(type, at + 1));
                 if (!Trait.RunsCommand.class.isAssignableFrom(commands.get(0).type())) {
                     break;
                 }
             }
         }
         return commands;
-    }
-
-    private static Optional<Class<?>> subcommand(Class<?> group, String name) {
-        return Stream.of(group.getAnnotation(Subcommands.class).value())
-                .filter(command -> CommandTree.name(command).equals(name))
-                .findFirst();
     }
 
     @Override

@@ -4,9 +4,12 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
@@ -61,7 +64,9 @@ import org.ftqueue.shell.render.Format;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.TypeConversionException;
 
@@ -74,67 +79,68 @@ import picocli.CommandLine.TypeConversionException;
  */
 final class CommandTree {
     /**
-     * A command below the root. The library finds names by reflection; they stand here because looking at all commands
-     * takes as long as running most of them.
+     * The commands below the root, in the order of the help. The library finds names by reflection; they stand here because looking at
+     * all commands takes as long as running most of them.
      */
-    private record TopLevel(String name, Class<?> type) {}
+    private static final Map<String, Class<?>> TOP_LEVEL = byName(List.of(
+            Map.entry("demo", DemoCommand.class),
+            Map.entry("status", StatusCommand.class),
+            Map.entry("top", TopCommand.class),
+            Map.entry("console", ConsoleCommand.class),
+            Map.entry("queue", QueueCommands.class),
+            Map.entry("work", WorkCommand.class),
+            Map.entry("chat", ChatCommands.class),
+            Map.entry("cluster", ClusterCommands.class),
+            Map.entry("access", AccessCommands.class),
+            Map.entry("invite", InviteCommand.class),
+            Map.entry("session", SessionCommands.class),
+            Map.entry("worker", WorkerCommands.class),
+            Map.entry("schedule", ScheduleCommands.class),
+            Map.entry("definitions", DefinitionsCommands.class),
+            Map.entry("batch", BatchCommands.class),
+            Map.entry("group", GroupCommands.class),
+            Map.entry("sqs", SqsCommands.class),
+            Map.entry("outbox", OutboxCommands.class),
+            Map.entry("backup", BackupCommands.class),
+            Map.entry("recover", RecoverCommand.class),
+            Map.entry("local", LocalCommands.class),
+            Map.entry("node", NodeCommands.class),
+            Map.entry("log", LogCommands.class),
+            Map.entry("sequencer", SequencerCommands.class),
+            Map.entry("causal", CausalCommands.class),
+            Map.entry("config", ConfigCommands.class),
+            Map.entry("init", InitCommand.class),
+            Map.entry("cert", CertCommands.class),
+            Map.entry("bench", BenchCommands.class),
+            Map.entry("clocks", ClockCommands.class),
+            Map.entry("qCreate", ClassicCommands.Create.class),
+            Map.entry("qDestroy", ClassicCommands.Destroy.class),
+            Map.entry("qId", ClassicCommands.Id.class),
+            Map.entry("qPush", ClassicCommands.Push.class),
+            Map.entry("qPop", ClassicCommands.Pop.class),
+            Map.entry("qTop", ClassicCommands.Top.class),
+            Map.entry("qSize", ClassicCommands.Size.class),
+            Map.entry("use", UseCommand.class),
+            Map.entry("watch", WatchCommand.class),
+            Map.entry("timing", TimingCommand.class),
+            Map.entry("source", SourceCommand.class),
+            Map.entry("test", TestCommand.class),
+            Map.entry("expect", ExpectCommand.class),
+            Map.entry("app", AppCommands.class),
+            Map.entry("run", RunCommand.class),
+            Map.entry("load", LoadCommands.class),
+            Map.entry("chaos", ChaosCommand.class),
+            Map.entry("sleep", SleepCommand.class),
+            Map.entry("echo", EchoCommand.class),
+            Map.entry("doctor", DoctorCommand.class),
+            Map.entry("support-dump", SupportDumpCommand.class),
+            Map.entry("completion", CompletionCommand.class),
+            Map.entry("complete-words", CompleteWordsCommand.class),
+            Map.entry("version", VersionCommand.class),
+            Map.entry("help", HelpCommand.class)));
 
-    private static final List<TopLevel> TOP_LEVEL = List.of(
-            new TopLevel("demo", DemoCommand.class),
-            new TopLevel("status", StatusCommand.class),
-            new TopLevel("top", TopCommand.class),
-            new TopLevel("console", ConsoleCommand.class),
-            new TopLevel("queue", QueueCommands.class),
-            new TopLevel("work", WorkCommand.class),
-            new TopLevel("chat", ChatCommands.class),
-            new TopLevel("cluster", ClusterCommands.class),
-            new TopLevel("access", AccessCommands.class),
-            new TopLevel("invite", InviteCommand.class),
-            new TopLevel("session", SessionCommands.class),
-            new TopLevel("worker", WorkerCommands.class),
-            new TopLevel("schedule", ScheduleCommands.class),
-            new TopLevel("definitions", DefinitionsCommands.class),
-            new TopLevel("batch", BatchCommands.class),
-            new TopLevel("group", GroupCommands.class),
-            new TopLevel("sqs", SqsCommands.class),
-            new TopLevel("outbox", OutboxCommands.class),
-            new TopLevel("backup", BackupCommands.class),
-            new TopLevel("recover", RecoverCommand.class),
-            new TopLevel("local", LocalCommands.class),
-            new TopLevel("node", NodeCommands.class),
-            new TopLevel("log", LogCommands.class),
-            new TopLevel("sequencer", SequencerCommands.class),
-            new TopLevel("causal", CausalCommands.class),
-            new TopLevel("config", ConfigCommands.class),
-            new TopLevel("init", InitCommand.class),
-            new TopLevel("cert", CertCommands.class),
-            new TopLevel("bench", BenchCommands.class),
-            new TopLevel("clocks", ClockCommands.class),
-            new TopLevel("qCreate", ClassicCommands.Create.class),
-            new TopLevel("qDestroy", ClassicCommands.Destroy.class),
-            new TopLevel("qId", ClassicCommands.Id.class),
-            new TopLevel("qPush", ClassicCommands.Push.class),
-            new TopLevel("qPop", ClassicCommands.Pop.class),
-            new TopLevel("qTop", ClassicCommands.Top.class),
-            new TopLevel("qSize", ClassicCommands.Size.class),
-            new TopLevel("use", UseCommand.class),
-            new TopLevel("watch", WatchCommand.class),
-            new TopLevel("timing", TimingCommand.class),
-            new TopLevel("source", SourceCommand.class),
-            new TopLevel("test", TestCommand.class),
-            new TopLevel("expect", ExpectCommand.class),
-            new TopLevel("app", AppCommands.class),
-            new TopLevel("run", RunCommand.class),
-            new TopLevel("load", LoadCommands.class),
-            new TopLevel("chaos", ChaosCommand.class),
-            new TopLevel("sleep", SleepCommand.class),
-            new TopLevel("echo", EchoCommand.class),
-            new TopLevel("doctor", DoctorCommand.class),
-            new TopLevel("support-dump", SupportDumpCommand.class),
-            new TopLevel("completion", CompletionCommand.class),
-            new TopLevel("complete-words", CompleteWordsCommand.class),
-            new TopLevel("version", VersionCommand.class),
-            new TopLevel("help", HelpCommand.class));
+    /** Each line of a script looks up its words here, which would be slow in the annotations. */
+    private static final Map<Class<?>, Map<String, Class<?>>> SUBCOMMANDS = new ConcurrentHashMap<>();
 
     private final CommandLine tree;
     private final Environment environment;
@@ -158,19 +164,17 @@ final class CommandTree {
         if (whole) {
             return;
         }
+        List<String> named =
+                words.stream().filter(TOP_LEVEL::containsKey).distinct().toList();
         if (words.contains("-h")
                 || words.contains("--help")
-                || TOP_LEVEL.stream()
-                        .anyMatch(command -> Trait.SeesAllCommands.class.isAssignableFrom(command.type())
-                                && words.contains(command.name()))) {
+                || named.stream().anyMatch(name -> Trait.SeesAllCommands.class.isAssignableFrom(TOP_LEVEL.get(name)))) {
             growWhole();
             return;
         }
         boolean grown = false;
-        for (TopLevel command : TOP_LEVEL) {
-            if (words.contains(command.name())) {
-                grown |= grow(tree, command.name(), command.type(), words);
-            }
+        for (String name : named) {
+            grown |= grow(tree, name, Objects.requireNonNull(TOP_LEVEL.get(name)), words);
         }
         if (grown) {
             configureAll();
@@ -183,7 +187,7 @@ final class CommandTree {
             return false;
         }
         List.copyOf(tree.getSubcommands().keySet()).forEach(tree.getCommandSpec()::removeSubcommand);
-        TOP_LEVEL.forEach(command -> grow(tree, command.name(), command.type(), List.of()));
+        TOP_LEVEL.forEach((name, type) -> grow(tree, name, type, List.of()));
         configureAll();
         whole = true;
         return true;
@@ -191,7 +195,7 @@ final class CommandTree {
 
     /** The commands below the root, as they are declared here. */
     static List<String> names() {
-        return TOP_LEVEL.stream().map(TopLevel::name).toList();
+        return List.copyOf(TOP_LEVEL.keySet());
     }
 
     /** The library passes each setting on only to the commands that exist at that time. */
@@ -236,30 +240,53 @@ final class CommandTree {
                 owner.adopt(command.getCommandSpec());
             }
             FreshFields.keepIn(command.getCommandSpec());
+            if (command.getCommandSpec().userObject() instanceof DashedWords) {
+                endOptionsEarly(command.getCommandSpec());
+            }
             parent.addSubcommand(command);
         }
-        Subcommands group = type.getAnnotation(Subcommands.class);
-        if (group != null) {
-            List<Class<?>> named = Arrays.stream(group.value())
-                    .filter(subcommand -> words.contains(name(subcommand)))
-                    .toList();
-            for (Class<?> subcommand : named.isEmpty() ? List.of(group.value()) : named) {
-                grown |= grow(command, name(subcommand), subcommand, words);
-            }
+        Map<String, Class<?>> subcommands = subcommands(type);
+        List<String> named = words.stream().filter(subcommands::containsKey).toList();
+        for (String each : named.isEmpty() ? subcommands.keySet() : named) {
+            grown |= grow(command, each, Objects.requireNonNull(subcommands.get(each)), words);
         }
         return grown;
     }
 
-    /** Returns the class of the command below the root that has this name. */
-    static Optional<Class<?>> topLevel(String name) {
-        return TOP_LEVEL.stream()
-                .filter(command -> command.name().equals(name))
-                .findFirst()
-                .map(TopLevel::type);
+    /** Puts {@code --} before words of which none has a dash. Otherwise the library tries to read each as a number, with two exceptions. */
+    private static void endOptionsEarly(CommandSpec command) {
+        IParameterPreprocessor before = command.preprocessor();
+        command.preprocessor((words, spec, argument, info) -> {
+            if (words.stream().noneMatch(word -> word.startsWith("-"))) {
+                words.push("--");
+            }
+            return before.preprocess(words, spec, argument, info);
+        });
     }
 
-    static String name(Class<?> command) {
-        return command.getAnnotation(Command.class).name();
+    /** Returns the class of the command below the root that has this name. */
+    static Optional<Class<?>> topLevel(String name) {
+        return Optional.ofNullable(TOP_LEVEL.get(name));
+    }
+
+    /** Returns the subcommands by their names, in the order of the help; empty unless the command is a group. Any thread. */
+    static Map<String, Class<?>> subcommands(Class<?> command) {
+        return SUBCOMMANDS.computeIfAbsent(command, type -> {
+            Subcommands group = type.getAnnotation(Subcommands.class);
+            Map<String, Class<?>> all = new LinkedHashMap<>();
+            for (Class<?> each : group == null ? List.<Class<?>>of() : List.of(group.value())) {
+                all.put(each.getAnnotation(Command.class).name(), each);
+            }
+            return all;
+        });
+    }
+
+    private static Map<String, Class<?>> byName(List<Map.Entry<String, Class<?>>> commands) {
+        Map<String, Class<?>> all = new LinkedHashMap<>();
+        for (Map.Entry<String, Class<?>> command : commands) {
+            all.put(command.getKey(), command.getValue());
+        }
+        return all;
     }
 
     private static void configure(CommandLine command) {

@@ -21,7 +21,9 @@ final class FileVersions {
     /** Returns whether each file still has its recorded version. */
     boolean areCurrent() {
         for (Map.Entry<Path, List<Object>> recorded : versions.entrySet()) {
-            if (!version(recorded.getKey()).equals(recorded.getValue())) {
+            // The exception for a missing file costs more than asking first.
+            boolean missing = recorded.getValue().isEmpty() && !Files.exists(recorded.getKey());
+            if (!missing && !version(recorded.getKey()).equals(recorded.getValue())) {
                 return false;
             }
         }
@@ -29,10 +31,6 @@ final class FileVersions {
     }
 
     private static List<Object> version(Path file) {
-        // The exception for a missing file costs more than this second look.
-        if (!Files.exists(file)) {
-            return List.of();
-        }
         try {
             BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
             return List.of(now.lastModifiedTime(), now.size(), Objects.requireNonNullElse(now.fileKey(), file));

@@ -1,13 +1,9 @@
 package org.ftqueue.shell.invocation;
 
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
-import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.shell.environment.Failure;
 
 /** Cuts a list of item ids into requests that the cluster accepts. Thread-safe. */

@@ -39,7 +39,8 @@ record Misreading(Grammar grammar, CharSequence line, List<Word> words, int end)
     /** Returns the cause and the remedy of the first likely mistake. The items of a push after {@code --} have none. */
     Optional<String> find() {
         List<String> texts = texts();
-        int push = grammar.commands(texts).stream()
+        List<Grammar.Named> commands = grammar.commands(texts);
+        int push = commands.stream()
                 .filter(command -> command.is(Trait.TakesItems.class))
                 .mapToInt(Grammar.Named::end)
                 .findFirst()
@@ -49,7 +50,7 @@ record Misreading(Grammar grammar, CharSequence line, List<Word> words, int end)
             Word last = words.get(push + dashes);
             return new Misreading(grammar, line, words.subList(0, push + dashes + 1), last.end()).find();
         }
-        List<Word> message = message();
+        List<Word> message = message(commands);
         return dropped().or(() -> comment(message)).or(() -> operator(message)).or(() -> innerQuotes(message));
     }
 
@@ -81,7 +82,7 @@ record Misreading(Grammar grammar, CharSequence line, List<Word> words, int end)
 
     /** Returns the remedy for a word that has lost a character: the word in quotes, or the whole message if it is part of one. */
     String remedy(Word word) {
-        List<Word> message = message();
+        List<Word> message = message(grammar.commands(texts()));
         return message.contains(word)
                 ? write(message.get(0).start(), last(message).end())
                 : write(word.start(), word.end());
@@ -153,14 +154,11 @@ record Misreading(Grammar grammar, CharSequence line, List<Word> words, int end)
     }
 
     /** Returns the words that the command joins to a message; none if it takes no message. */
-    private List<Word> message() {
-        Grammar.Named command = grammar.commands(texts()).stream()
-                .findFirst()
-                .filter(first -> first.is(Trait.TakesMessage.class))
-                .orElse(null);
-        if (command == null) {
+    private List<Word> message(List<Grammar.Named> commands) {
+        if (commands.isEmpty() || !commands.get(0).is(Trait.TakesMessage.class)) {
             return List.of();
         }
+        Grammar.Named command = commands.get(0);
         List<Word> arguments = new ArrayList<>();
         boolean options = true;
         int at = command.end();

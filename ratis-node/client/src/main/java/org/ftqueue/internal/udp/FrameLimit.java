@@ -3,7 +3,6 @@ package org.ftqueue.internal.udp;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
-import org.ftqueue.internal.wire.datagram.PacketCodec;
 
 /** Words the rejection of a command beyond {@link Envelope#MAX_GROUP_COMMAND_BYTES}. */
 public final class FrameLimit {

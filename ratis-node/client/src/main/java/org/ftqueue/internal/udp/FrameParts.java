@@ -38,7 +38,8 @@ public final class FrameParts {
         int checksum = checksum(payload);
         List<Packet> parts = new ArrayList<>(count);
         for (int part = 0; part < count; part++) {
-            byte[] slice = Arrays.copyOfRange(payload, part * partBytes, Math.min(payload.length, (part + 1) * partBytes));
+            byte[] slice =
+                    Arrays.copyOfRange(payload, part * partBytes, Math.min(payload.length, (part + 1) * partBytes));
             parts.add(new Packet.DataPart(checksum, part, count, withPayload(frame, slice)));
         }
         return parts;
@@ -55,7 +56,8 @@ public final class FrameParts {
         } else if (incomplete.size() > MAX_INCOMPLETE_FRAMES) {
             incomplete.remove(incomplete.keySet().iterator().next());
         }
-        return payload.filter(whole -> whole.length <= PacketCodec.MAX_PAYLOAD_BYTES && checksum(whole) == part.checksum())
+        return payload.filter(
+                        whole -> whole.length <= PacketCodec.MAX_PAYLOAD_BYTES && checksum(whole) == part.checksum())
                 .map(whole -> withPayload(part.slice(), whole));
     }
 

@@ -150,7 +150,8 @@ class GroupRouteTest extends ClientFixture {
         FakeGroup group = group((number, frame) -> Said.REPLIED);
         FtqClient client = client(group);
 
-        Outcome.Rejected tooLarge = assertRejected(client.submit(new QueueCommand.Push(QUEUE, List.of(new byte[59_000]))));
+        Outcome.Rejected tooLarge =
+                assertRejected(client.submit(new QueueCommand.Push(QUEUE, List.of(new byte[59_000]))));
         Answer next = answer(push(client, 1));
 
         assertThat(tooLarge.reason()).isEqualTo(Reason.TOO_LARGE);

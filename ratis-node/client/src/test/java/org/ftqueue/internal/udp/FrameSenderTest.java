@@ -72,7 +72,8 @@ class FrameSenderTest {
 
         assertThat(frames(sender.flush(now)))
                 .hasSize(4)
-                .allSatisfy(frame -> assertThat(RequestList.decode(frame.payload())).hasSize(1));
+                .allSatisfy(
+                        frame -> assertThat(RequestList.decode(frame.payload())).hasSize(1));
     }
 
     @Test

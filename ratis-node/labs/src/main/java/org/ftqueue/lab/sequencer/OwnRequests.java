@@ -66,7 +66,8 @@ public final class OwnRequests implements FrameSource {
         synchronized (this) {
             full = fill(tooLong);
         }
-        tooLong.forEach(request -> request.answer().accept(FrameLimit.refusal(request.envelope().command().length)));
+        tooLong.forEach(request ->
+                request.answer().accept(FrameLimit.refusal(request.envelope().command().length)));
         if (building.isEmpty() || !full && !evenIfNotFull) {
             return Optional.empty();
         }

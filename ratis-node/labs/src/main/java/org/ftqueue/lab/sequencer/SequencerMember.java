@@ -243,7 +243,10 @@ public final class SequencerMember implements AutoCloseable {
         if (packet instanceof Packet.Protocol protocol) {
             return protocol(header, protocol, from, nowNanos);
         } else if (packet instanceof Packet.DataPart part) {
-            return frameParts.add(part).map(frame -> protocol(header, frame, from, nowNanos)).orElse(null);
+            return frameParts
+                    .add(part)
+                    .map(frame -> protocol(header, frame, from, nowNanos))
+                    .orElse(null);
         } else if (packet instanceof Packet.Hello hello) {
             hello(header, hello, from, nowNanos);
         } else if (packet instanceof Packet.Refused refused) {

@@ -76,8 +76,7 @@ final class CauseChange {
         new ItemListing(operations::readNow, group.in(source).count(), Cause.BODY_BYTES)
                 .withFullPages()
                 .list(queue, source.limit(filter), group.selection(source)::has, jobs -> {
-                    IdSteps.sendUntilFull(
-                            jobs.stream().map(Seen.Job::of).toList(), step -> send(queue, source, step));
+                    IdSteps.sendUntilFull(jobs.stream().map(Seen.Job::of).toList(), step -> send(queue, source, step));
                     progress.reached(changed);
                 });
     }

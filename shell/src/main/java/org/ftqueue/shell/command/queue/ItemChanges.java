@@ -14,7 +14,6 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.invocation.IdSteps;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.PartialWork;
@@ -48,9 +47,7 @@ final class ItemChanges {
         this.operations = work.operations();
         // A retry from the start is limited by the bytes of its items. Smaller steps after a refusal would not suit
         // --request-id.
-        this.mostIds = command.apply(ids.subList(0, 1)) instanceof JobCommand.RetryFromStart
-                ? 1
-                : QueueCommand.MAX_IDS;
+        this.mostIds = command.apply(ids.subList(0, 1)) instanceof JobCommand.RetryFromStart ? 1 : QueueCommand.MAX_IDS;
         this.last = work.run(failure -> position(failure, name, ids.subList(states.size(), ids.size())), () -> {
             Operations.Done done = step(ids, command);
             while (states.size() < ids.size()) {

@@ -1,15 +1,10 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
-import java.util.function.Function;
-import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Seen;
-import org.ftqueue.api.SeenJob;
-import org.ftqueue.shell.invocation.IdSteps;
-import org.ftqueue.shell.invocation.Operations;
 
 /** Makes the requests of commands that list jobs and then change them. Thread-safe. */
 final class ListedJobs {

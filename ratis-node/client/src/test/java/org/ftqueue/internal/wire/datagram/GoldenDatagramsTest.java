@@ -74,7 +74,8 @@ class GoldenDatagramsTest {
         put(
                 "data-part",
                 client(),
-                new Packet.DataPart(0x0A0B0C0D, 2, 3, new Packet.Data(frame(2), 1, 0, ReplyAddress.NONE, ascii("abc"))));
+                new Packet.DataPart(
+                        0x0A0B0C0D, 2, 3, new Packet.Data(frame(2), 1, 0, ReplyAddress.NONE, ascii("abc"))));
         put("order", member(2, 2), new Packet.Order(2, 1_000_000_000, List.of(frame(1))));
         put("reply-opened", member(2, 3), reply(1, 2, applied(2, 0, new byte[0])));
         Envelope create = command(1, 0, new QueueCommand.Create(Label.of("jobs")));

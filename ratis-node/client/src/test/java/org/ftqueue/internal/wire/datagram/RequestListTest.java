@@ -71,7 +71,8 @@ class RequestListTest {
     void onlyASingleRequestMakesALongerPayload() {
         RequestList.Builder builder = new RequestList.Builder(100);
         assertThat(builder.add(command(1, 0, PacketCodec.MAX_PAYLOAD_BYTES))).isFalse();
-        assertThat(builder.add(command(Long.MAX_VALUE, Long.MAX_VALUE - 1, Envelope.MAX_GROUP_COMMAND_BYTES))).isTrue();
+        assertThat(builder.add(command(Long.MAX_VALUE, Long.MAX_VALUE - 1, Envelope.MAX_GROUP_COMMAND_BYTES)))
+                .isTrue();
         assertThat(builder.add(command(2, 0, 0))).isFalse();
     }
 
