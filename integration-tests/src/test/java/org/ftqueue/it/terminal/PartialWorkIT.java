@@ -128,6 +128,8 @@ class PartialWorkIT {
                 .lines()
                 .map(line -> line.substring(0, line.indexOf('\t')))
                 .toList();
+        // Beside a lost lease, each one gets a request of its own.
+        done("queue ack leases " + leases.get(999));
         Process release = start("queue release leases " + String.join(" ", leases));
         awaitItems("leases");
         Matcher said = Pattern.compile("the ([0-9]+) before were settled; continue with the leases from (\\S+) on")

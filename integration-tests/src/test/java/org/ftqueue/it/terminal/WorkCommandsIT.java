@@ -50,6 +50,20 @@ class WorkCommandsIT {
     }
 
     @Test
+    void manyLeasesAreSettledByOneRequest() {
+        done("queue create together");
+        done("queue push together" + " x".repeat(1_200));
+        String ack = "queue ack together " + String.join(" ", leases("queue take together --count 1000"));
+        // The first request of its session is also the last.
+        assertThat(done(ack + " -o json")).containsPattern("\"settled\":1000,.*\"requestId\":\"[0-9-]+[.]1\"");
+        assertThat(done("queue show together")).endsWith("\ttogether\t200\t0\t0\t0\t0\n");
+
+        List<String> rest = leases("queue take together --count 200");
+        assertThat(done("queue reject together -o json " + String.join(" ", rest)))
+                .contains("\"settled\":200", "{\"lease\":\"" + rest.get(199) + "\",\"deadLetters\":\"together.dead\"");
+    }
+
+    @Test
     void theFirstQueueWithAnItemIsServed() {
         done("queue create urgent");
         done("queue create usual");

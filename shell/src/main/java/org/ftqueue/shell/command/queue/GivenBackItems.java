@@ -9,35 +9,26 @@ import org.ftqueue.internal.queue.GivenBack;
 import org.ftqueue.internal.text.Durations;
 import org.ftqueue.internal.wire.queue.DeliveryOps;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Table;
 
-/** Sends the releases or rejections of one command, and says what became of their items. For one thread. */
+/** Says what became of the items that one command has released or rejected. For one thread. */
 final class GivenBackItems {
     private final Invocation shell;
-    private final Operations operations;
     private final Map<Lease, GivenBack> items = new LinkedHashMap<>();
 
-    GivenBackItems(Invocation shell, Operations operations) {
+    GivenBackItems(Invocation shell) {
         this.shell = shell;
-        this.operations = operations;
     }
 
-    /**
-     * Gives one item back and blocks until that is answered.
-     *
-     * @param first whether it is the command's first request, which {@code --request-id} names
-     */
-    Operations.Done send(QueueCommand.GiveBack giveBack, boolean first) {
-        Operations.Done done = first ? operations.change(giveBack) : operations.changeAnew(giveBack);
-        GivenBack back = DeliveryOps.GIVE_BACK.decodeReply(done.applied().reply());
+    /** Notes the reply to one release or rejection. */
+    void answered(QueueCommand.GiveBack giveBack, byte[] reply) {
+        GivenBack back = DeliveryOps.GIVE_BACK.decodeReply(reply);
         items.put(giveBack.lease(), back);
         remark(giveBack, back);
-        return done;
     }
 
     /** A script is told only what it did not ask for. */

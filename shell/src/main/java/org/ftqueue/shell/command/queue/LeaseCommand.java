@@ -17,10 +17,7 @@ import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Says what became of items that were taken. Each lease is settled by a request of its own, so that one that is lost does not
- * keep the others.
- */
+/** Says what became of items that were taken. */
 abstract class LeaseCommand extends ShellCommand implements DashedWords {
     private final String name;
 
@@ -40,11 +37,6 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
 
     /** What is to be done with each lease. */
     abstract QueueCommand.Settlement settlement(Lease lease);
-
-    /** Returns the form of level 3, which stores a reason and tells what became of the item; empty if there is none. */
-    Optional<QueueCommand.GiveBack> giveBack(Lease lease) {
-        return Optional.empty();
-    }
 
     /** The options that {@link #settlement} depends on, as they are typed. */
     List<String> optionWords() {
@@ -66,31 +58,25 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                 settlements.stream().map(QueueCommand.Settlement::lease).toList(), operations);
         List<String> lost = new ArrayList<>();
         List<Failure> refusals = new ArrayList<>();
-        List<Operations.Done> done = new ArrayList<>();
-        GivenBackItems givenBack = new GivenBackItems(shell, operations);
-        KeptResults results = new KeptResults(shell.output(), operations);
-        work.run(failure -> interrupted(failure, done.size() + lost.size(), lost), () -> {
-            for (int i = 0; i < settlements.size(); i++) {
-                try {
-                    QueueCommand.Settlement settlement = settlements.get(i);
-                    Optional<QueueCommand.GiveBack> giveBack = giveBack(settlement.lease());
-                    if (giveBack.isPresent()) {
-                        done.add(givenBack.send(giveBack.get(), i == 0));
+        List<Lease> settled = new ArrayList<>();
+        GivenBackItems givenBack = new GivenBackItems(shell);
+        KeptResults results = new KeptResults(shell.output());
+        SettlementRequests requests = new SettlementRequests(
+                operations,
+                (settlement, reply) -> {
+                    settled.add(settlement.lease());
+                    if (settlement instanceof QueueCommand.GiveBack giveBack) {
+                        givenBack.answered(giveBack, reply);
                     } else if (settlement instanceof QueueCommand.AcknowledgeAndKeep ack) {
-                        done.add(results.send(ack, i == 0));
-                    } else {
-                        done.add(i == 0 ? operations.change(settlement) : operations.changeAnew(settlement));
+                        results.answered(ack, reply);
                     }
-                } catch (Failure failure) {
-                    if (!failure.isRejected(Reason.LEASE_LOST)) {
-                        throw failure;
-                    }
-                    lost.add(settlements.get(i).lease().toString());
-                    refusals.add(failure);
-                }
-            }
-            return done;
-        });
+                },
+                (settlement, refusal) -> {
+                    lost.add(settlement.lease().toString());
+                    refusals.add(refusal);
+                });
+        Optional<Operations.Done> last = work.run(
+                failure -> interrupted(failure, settled.size() + lost.size(), lost), () -> requests.send(settlements));
         if (!refusals.isEmpty()) {
             Failure why = refusals.get(refusals.size() - 1);
             throw settlements.size() == 1
@@ -99,7 +85,7 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                             + String.join(", ", lost) + " (" + Reason.LEASE_LOST + ")");
         }
         return operations.print(
-                done.get(done.size() - 1),
+                last.orElseThrow(),
                 results.withCount(givenBack.withItems(Field.notPlain("settled", settlements.size()))));
     }
 

@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
-import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.Trait;
@@ -35,12 +34,7 @@ final class QueueReject extends LeaseCommand implements Trait.Removes {
 
     @Override
     QueueCommand.Settlement settlement(Lease lease) {
-        return new QueueCommand.Reject(lease);
-    }
-
-    @Override
-    Optional<QueueCommand.GiveBack> giveBack(Lease lease) {
-        return Optional.of(new QueueCommand.GiveBack(lease, QueueCommand.GiveBack.How.REJECT, 0, reason));
+        return new QueueCommand.GiveBack(lease, QueueCommand.GiveBack.How.REJECT, 0, reason);
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.ftqueue.shell.command.queue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
@@ -53,11 +52,6 @@ final class QueueRelease extends LeaseCommand implements Trait.Removes {
     }
 
     @Override
-    QueueCommand.Settlement settlement(Lease lease) {
-        return new QueueCommand.Release(lease, delay.toMillis());
-    }
-
-    @Override
     List<String> optionWords() {
         List<String> words = new ArrayList<>();
         if (!delay.isZero()) {
@@ -73,8 +67,8 @@ final class QueueRelease extends LeaseCommand implements Trait.Removes {
     }
 
     @Override
-    Optional<QueueCommand.GiveBack> giveBack(Lease lease) {
+    QueueCommand.Settlement settlement(Lease lease) {
         How how = uncounted ? How.UNCOUNTED : How.RELEASE;
-        return Optional.of(new QueueCommand.GiveBack(lease, how, delay.toMillis(), reason));
+        return new QueueCommand.GiveBack(lease, how, delay.toMillis(), reason);
     }
 }
