@@ -215,7 +215,8 @@ public sealed interface QueueCommand {
         public TakeItems {
             worker = Utf8.cut(worker, MAX_WORKER_BYTES);
             if (ahead < 0 || ahead >= take.count()) {
-                throw new IllegalArgumentException("a take of " + take.count() + " items cannot take " + ahead + " ahead");
+                throw new IllegalArgumentException(
+                        "a take of " + take.count() + " items cannot take " + ahead + " ahead");
             }
         }
 

@@ -514,7 +514,8 @@ public final class QueueModel {
                 Math.min(take.count(), queue.allowed(state.nowNanos, leasing)),
                 false);
         int slots = take.count() - ahead;
-        long waiting = taken.stream().skip(slots).takeWhile(queue::deliversAhead).count();
+        long waiting =
+                taken.stream().skip(slots).takeWhile(queue::deliversAhead).count();
         taken = taken.stream().limit(slots + waiting).toList();
         queue.spend(taken, state.nowNanos);
         List<TakenItem> reply = new ArrayList<>();

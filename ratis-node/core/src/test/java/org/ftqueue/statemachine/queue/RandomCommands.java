@@ -205,7 +205,8 @@ public final class RandomCommands {
             Lease lease = leases.isEmpty() ? new Lease(1, 0, 1) : leases.get(leases.size() - 1);
             return new RememberedPush(lease, new CallDigest(0, turn % 4), push.push());
         } else if (command instanceof QueueCommand.TakeItems take) {
-            return new QueueCommand.TakeItems(take.take(), take.worker(), take.take().count() - 1);
+            return new QueueCommand.TakeItems(
+                    take.take(), take.worker(), take.take().count() - 1);
         } else if (command instanceof QueueCommand.AcknowledgeWith ack) {
             return new QueueCommand.AcknowledgeAndKeep(
                     ack.lease(), Optional.of(ack.result()).filter(any -> turn % 3 > 0));

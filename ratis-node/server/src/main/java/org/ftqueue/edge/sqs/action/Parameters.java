@@ -28,14 +28,24 @@ record Parameters(Map<?, ?> values) {
 
     /** Returns whether a text has only characters that SQS allows, which are those of XML 1.0. */
     static boolean isAllowed(String text) {
-        for (int at = 0; at < text.length(); ) {
-            int each = text.codePointAt(at);
-            if (!isAllowed(each)) {
-                return false;
+        // Reading the string by its index took half of the node's time for a large message.
+        char[] block = new char[Math.min(text.length(), 1 << 10)];
+        for (int from = 0; from < text.length(); from += block.length) {
+            int count = Math.min(block.length, text.length() - from);
+            text.getChars(from, from + count, block, 0);
+            for (int i = 0; i < count; i++) {
+                if ((block[i] < ' ' || block[i] >= Character.MIN_SURROGATE)
+                        && !isAllowed(codePointOf(text, from + i))) {
+                    return false;
+                }
             }
-            at += Character.charCount(each);
         }
         return true;
+    }
+
+    /** Returns the same code point for both halves of a surrogate pair. */
+    private static int codePointOf(String text, int at) {
+        return Character.isLowSurrogate(text.charAt(at)) ? text.codePointBefore(at + 1) : text.codePointAt(at);
     }
 
     private static boolean isAllowed(int each) {
