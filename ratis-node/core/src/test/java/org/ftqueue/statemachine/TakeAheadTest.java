@@ -87,6 +87,16 @@ class TakeAheadTest {
     }
 
     @Test
+    void onlyAnItemThatComesBackAgainCountsForTheAlert() {
+        cluster.push(PushOptions.NONE, "a");
+        for (int counted = 0; counted < 3; counted++) {
+            cluster.apply(new GiveBack(take().get(0).lease(), GiveBack.How.UNCOUNTED, 0, ""));
+            assertThat(cluster.rig.queues.overview(1).get().jobs().uncountedReturns())
+                    .isEqualTo(counted);
+        }
+    }
+
+    @Test
     void workersThatDieMakeNoDeadLetterOfItemsThatOnlyWaited() {
         cluster.apply(new SetOptions(JOBS, new QueueOptions(2, Optional.empty())));
         cluster.push(PushOptions.NONE, "a", "b", "c", "d", "e");

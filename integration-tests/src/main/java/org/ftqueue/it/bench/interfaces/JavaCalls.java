@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +25,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.ChatClient;
 import org.ftqueue.client.ChatLogin;
@@ -42,12 +43,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The Java library. It uses no helper of the tests, so that it also runs on the jars of a baseline. */
 final class JavaCalls implements Calls {
-    /** More than an item's length takes in a request, and than a quarter of the request's header. */
-    private static final int ROOM_BYTES = 16;
-
     private final FtqClient client;
     private final Executor listener = Executors.newSingleThreadExecutor();
     private @Nullable DataSource database;
+    private int mostInAPush = Integer.MAX_VALUE;
 
     JavaCalls(List<NodeAddress> servers) {
         client = FtqClient.connect(ClientOptions.of(servers));
@@ -82,22 +81,28 @@ final class JavaCalls implements Calls {
         };
     }
 
-    /** In a sequencer group, a request has to fit into a datagram. */
+    /** Halves its batches until they fit, since a sequencer group takes smaller requests than a cluster. */
     private long push(Request request, QueueRef queue) {
-        int mostBytes = client.maxCommandBytes().join() - 4 * ROOM_BYTES;
-        List<byte[]> batch = new ArrayList<>();
-        int bytes = 0;
-        for (Job job : Job.of(request)) {
-            byte[] item = Item.of(job.body());
-            if (batch.size() == request.batch() || bytes + item.length + ROOM_BYTES > mostBytes) {
-                client.push(queue, batch).join();
-                batch = new ArrayList<>();
-                bytes = 0;
+        List<Job> jobs = Job.of(request);
+        long ready = 0;
+        for (int from = 0; from < jobs.size(); ) {
+            int count = Math.min(jobs.size() - from, Math.min(request.batch(), mostInAPush));
+            List<byte[]> batch = jobs.subList(from, from + count).stream()
+                    .map(job -> Item.of(job.body()))
+                    .toList();
+            try {
+                ready = client.push(queue, batch).join();
+                from += count;
+            } catch (CompletionException failed) {
+                if (count == 1
+                        || !(failed.getCause() instanceof RejectedException refusal
+                                && refusal.reason() == Reason.TOO_LARGE)) {
+                    throw failed;
+                }
+                mostInAPush = count / 2;
             }
-            batch.add(item);
-            bytes += item.length + ROOM_BYTES;
         }
-        return client.push(queue, batch).join();
+        return ready;
     }
 
     private long pushForTenants(Request request, QueueRef queue) {

@@ -47,6 +47,7 @@ final class GroupRoute implements Route, DatagramEndpoint.Handler {
     private final Clock clock = Clock.system();
     private final Randomness randomness = Randomness.system();
     private final WireWriter out = new WireWriter(2048);
+    private final FrameParts frameParts = new FrameParts();
     private final GroupHandshake handshake;
     private final Set<NodeAddress> addresses;
     private final ArrayDeque<SenderAction.Answer> answers = new ArrayDeque<>();
@@ -181,7 +182,7 @@ final class GroupRoute implements Route, DatagramEndpoint.Handler {
     private void perform(List<SenderAction> actions) {
         for (SenderAction action : actions) {
             if (action instanceof SenderAction.SendToAll all) {
-                FrameParts.cut(all.frame(), datagramBytes()).forEach(packet -> transmit(packet, members));
+                frameParts.cut(all.frame(), datagramBytes()).forEach(packet -> transmit(packet, members));
             } else if (action instanceof SenderAction.SendTo one) {
                 transmit(one.read(), List.of(members.get(one.member())));
             } else if (action instanceof SenderAction.Answer answer) {

@@ -2,6 +2,7 @@ package org.ftqueue.internal.udp;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +21,20 @@ public final class FrameParts {
     /** The parts of one frame take at most twice {@link PacketCodec#MAX_PAYLOAD_BYTES}. */
     static final int MAX_INCOMPLETE_FRAMES = 256;
 
+    /** Its multiples spread evenly over the parts, whatever their number. */
+    private static final double GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
+
     /** The frame that got a part least recently is first. */
     private final Map<Content, Reassembler> incomplete = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Each copy begins with another part, since a full buffer on the path drops the end of every burst. */
+    private double rotation;
 
     /** A client puts other requests into a frame that all members have refused, so the id alone does not name a payload. */
     private record Content(FrameId id, int checksum, int parts) {}
 
     /** Returns the packets to send for this one: its parts if it is a frame that exceeds the datagram size, or else itself. */
-    public static List<Packet> cut(Packet packet, int datagramBytes) {
+    public List<Packet> cut(Packet packet, int datagramBytes) {
         if (!(packet instanceof Packet.Data frame)
                 || frame.payload().length <= datagramBytes - PacketCodec.DATA_OVERHEAD_BYTES) {
             return List.of(packet);
@@ -42,6 +49,8 @@ public final class FrameParts {
                     Arrays.copyOfRange(payload, part * partBytes, Math.min(payload.length, (part + 1) * partBytes));
             parts.add(new Packet.DataPart(checksum, part, count, withPayload(frame, slice)));
         }
+        Collections.rotate(parts, (int) (rotation * count));
+        rotation = (rotation + GOLDEN_RATIO) % 1;
         return parts;
     }
 

@@ -33,6 +33,9 @@ public final class FrameSender {
     /** After a rest, so long for whoever was refused to ask again, before a frame without requests closes the hole. */
     static final long HOLE_NANOS = ResendTimer.SHORTEST;
 
+    /** The time that a long frame gets for each further datagram, so that its next copy does not queue behind this one. */
+    static final long DATAGRAM_NANOS = 500_000;
+
     private int members;
     private boolean changed;
     private final int maxPayloadBytes;
@@ -205,7 +208,8 @@ public final class FrameSender {
     }
 
     private void transmit(OutstandingFrame frame, long wait, long nowNanos) {
-        frame.sent(nowNanos, wait, nowNanos + timer.jittered(wait));
+        int furtherParts = Math.max(0, frame.payloadBytes() - 1) / maxPayloadBytes;
+        frame.sent(nowNanos, wait, nowNanos + timer.jittered(wait) + furtherParts * members * DATAGRAM_NANOS);
         actions.add(new SenderAction.SendToAll(frame.packet(window.acknowledgedThrough())));
     }
 

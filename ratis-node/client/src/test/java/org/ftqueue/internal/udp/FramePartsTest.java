@@ -31,7 +31,7 @@ class FramePartsTest {
     }
 
     private static List<Packet> parts(long sequence, int attempt, byte[] payload) {
-        return FrameParts.cut(frame(sequence, attempt, payload), 1_400);
+        return new FrameParts().cut(frame(sequence, attempt, payload), 1_400);
     }
 
     private List<Packet.Data> receive(List<Packet> parts) {
@@ -43,14 +43,14 @@ class FramePartsTest {
     @Test
     void aFrameThatFitsIsSentAsItIs() {
         Packet.Data frame = frame(1, 0, payload(1_324));
-        assertThat(FrameParts.cut(frame, 1_400)).containsExactly(frame);
+        assertThat(new FrameParts().cut(frame, 1_400)).containsExactly(frame);
     }
 
     @ParameterizedTest
     @CsvSource({"1400, 1325", "1400, 2636", "1400, 2637", "1400, 59924", "512, 59924", "59999, 59924"})
     void thePartsFitTheDatagramAndGiveTheFrameInAnyOrder(int datagramBytes, int payloadBytes) {
         Packet.Data frame = frame(1, 0, payload(payloadBytes));
-        List<Packet> parts = new ArrayList<>(FrameParts.cut(frame, datagramBytes));
+        List<Packet> parts = new ArrayList<>(new FrameParts().cut(frame, datagramBytes));
         for (Packet part : parts) {
             WireWriter out = new WireWriter(datagramBytes);
             PacketCodec.encode(out, new Header(1, 1, Header.CLIENT, 0), part);
@@ -70,6 +70,18 @@ class FramePartsTest {
                 .singleElement()
                 .usingRecursiveComparison()
                 .isEqualTo(frame(1, 1, payload));
+    }
+
+    @Test
+    void aPathThatPassesOnlyTheStartOfEachCopyStillCarriesTheFrame() {
+        FrameParts sender = new FrameParts();
+        Packet.Data frame = frame(1, 0, payload(PacketCodec.MAX_PAYLOAD_BYTES));
+        List<Packet> passed = new ArrayList<>();
+        for (int copy = 0; copy < 8; copy++) {
+            passed.addAll(sender.cut(frame, 1_400).subList(0, 10));
+        }
+
+        assertThat(receive(passed)).hasSize(1);
     }
 
     @Test

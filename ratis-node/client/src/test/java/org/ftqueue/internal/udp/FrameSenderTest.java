@@ -74,6 +74,9 @@ class FrameSenderTest {
                 .hasSize(4)
                 .allSatisfy(
                         frame -> assertThat(RequestList.decode(frame.payload())).hasSize(1));
+        assertThat(sender.wakeAtNanos().orElseThrow() - now)
+                .isGreaterThanOrEqualTo(
+                        ResendTimer.SHORTEST + FrameWindow.SIZE / 4 * MEMBERS * FrameSender.DATAGRAM_NANOS);
     }
 
     @Test

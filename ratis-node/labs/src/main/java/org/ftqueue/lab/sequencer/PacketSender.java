@@ -15,6 +15,7 @@ final class PacketSender {
     private final MemberList members;
     private final Traffic traffic;
     private final WireWriter out = new WireWriter(PacketCodec.MAX_DATAGRAM_BYTES);
+    private final FrameParts frameParts = new FrameParts();
     private Header header;
 
     PacketSender(Datagrams socket, GroupSettings group, MemberList members, Traffic traffic) {
@@ -48,7 +49,7 @@ final class PacketSender {
             to(group.multicast().get(), packet);
             return;
         }
-        for (Packet part : FrameParts.cut(packet, group.datagramBytes())) {
+        for (Packet part : frameParts.cut(packet, group.datagramBytes())) {
             encode(part);
             for (int member = 0; member < members.size(); member++) {
                 if (member != group.self()) {
@@ -63,7 +64,7 @@ final class PacketSender {
     }
 
     void to(InetSocketAddress address, Packet packet) {
-        for (Packet part : FrameParts.cut(packet, group.datagramBytes())) {
+        for (Packet part : frameParts.cut(packet, group.datagramBytes())) {
             encode(part);
             send(address);
         }

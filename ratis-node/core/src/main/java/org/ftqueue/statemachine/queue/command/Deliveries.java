@@ -301,7 +301,12 @@ public final class Deliveries {
             return lost(back.lease());
         } else if (back.how() == GiveBack.How.UNCOUNTED && !call.running().save(back.lease())) {
             // The count warns of jobs that never get further. One that stops at a checkpoint does.
-            queues.totals().returnedUncounted();
+            // A healthy worker returns jobs that it has taken ahead, each only once.
+            if (item.deliveries() > 1
+                    || back.delayMillis() > 0
+                    || !back.reason().isEmpty()) {
+                queues.totals().returnedUncounted();
+            }
         } else if (back.how() == GiveBack.How.UNCOUNTED) {
             QueueView queue = queues.existing(QueueRef.of(back.lease().queueId()));
             queues.jobEvents().ended(queue.id(), queue.label(), item, item.holder(), Ending.STOPPED);

@@ -56,6 +56,12 @@ final class RouteClient implements AutoCloseable {
                 new Limits(Duration.ofMillis(100), Duration.ofSeconds(2), Duration.ofMillis(500), PROBE_TIMEOUT);
     }
 
+    private enum Confirmation {
+        GIVEN,
+        REFUSED,
+        LATE
+    }
+
     RouteClient(RouteAddress address) {
         this(address, NameResolver.system());
     }
@@ -113,13 +119,18 @@ final class RouteClient implements AutoCloseable {
         }
     }
 
-    /** Returns empty if no byte of the job was sent. */
+    /** Returns empty if the job should go on a new connection; no byte of it was sent then. */
     private Optional<Exchange> postAgain(
             RouteConnection connection, byte[] job, Map<String, String> headers, Runnable sent)
             throws InterruptedException {
         boolean reusable = false;
         try (AnswerReader answer = connection.newReader(answers)) {
-            if (!confirms(connection, address.head(job.length, true, Use.FURTHER, headers), answer)) {
+            Confirmation confirmation =
+                    confirm(connection, address.head(job.length, true, Use.FURTHER, headers), answer);
+            if (confirmation == Confirmation.LATE) {
+                // The wait has used up time of the job, whose deadline is in its request.
+                return Optional.of(Exchange.unanswered(Exchange.Kind.UNSENT, "no answer on a reused connection"));
+            } else if (confirmation == Confirmation.REFUSED) {
                 return Optional.empty();
             }
             Exchange exchange = exchange(connection, NOTHING, job, answer, sent);
@@ -134,8 +145,8 @@ final class RouteClient implements AutoCloseable {
         }
     }
 
-    /** Sends the headers, and returns whether the server asks for the body in time. */
-    private boolean confirms(RouteConnection connection, byte[] head, AnswerReader answer) {
+    /** Sends the headers, and waits until the server asks for the body. */
+    private Confirmation confirm(RouteConnection connection, byte[] head, AnswerReader answer) {
         // Cancelling does not stop a timer that has begun, and its abort must not hit the job.
         AtomicBoolean waits = new AtomicBoolean(true);
         Future<?> timeout = after(limits.jobConfirmation(), () -> {
@@ -147,12 +158,12 @@ final class RouteClient implements AutoCloseable {
         try {
             connection.write(head, NOTHING);
             if (answer.awaitContinue()) {
-                return waits.getAndSet(false);
+                return waits.getAndSet(false) ? Confirmation.GIVEN : Confirmation.LATE;
             }
             reuse.doubt();
-            return false;
+            return Confirmation.REFUSED;
         } catch (IOException closed) {
-            return false;
+            return waits.getAndSet(false) ? Confirmation.REFUSED : Confirmation.LATE;
         } finally {
             timeout.cancel(false);
         }

@@ -244,10 +244,10 @@ class ConnectionReuseTest {
     }
 
     @Test
-    void aJobWithoutAConfirmationGetsANewConnectionAndEndsTheReuse() throws Exception {
+    void aJobWithoutAConfirmationStaysUnsentAndEndsTheReuse() throws Exception {
         Peer peer = used(new Limits(NEVER, NEVER, NEVER, SOON), ANSWER);
         post();
-        serveOnNewConnection();
+        assertThat(request.get().kind()).isEqualTo(Exchange.Kind.UNSENT);
 
         post();
         assertThat(serveOnNewConnection()).contains(CLOSE);
