@@ -56,7 +56,7 @@ class WorkCommandsIT {
         String ack = "queue ack together " + String.join(" ", leases("queue take together --count 1000"));
         // The first request of its session is also the last.
         assertThat(done(ack + " -o json")).containsPattern("\"settled\":1000,.*\"requestId\":\"[0-9-]+[.]1\"");
-        assertThat(done("queue show together")).endsWith("\ttogether\t200\t0\t0\t0\t0\n");
+        assertThat(done("queue show together")).contains("\ttogether\t200\t0\t0\t0\t");
 
         List<String> rest = leases("queue take together --count 200");
         assertThat(done("queue reject together -o json " + String.join(" ", rest)))

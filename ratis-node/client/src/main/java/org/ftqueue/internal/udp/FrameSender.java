@@ -14,6 +14,7 @@ import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.internal.udp.OutstandingFrame.State;
 import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.internal.wire.datagram.FrameId;
+import org.ftqueue.internal.wire.datagram.FrameLimit;
 import org.ftqueue.internal.wire.datagram.Packet;
 import org.ftqueue.internal.wire.datagram.ReplyList;
 import org.ftqueue.internal.wire.datagram.RequestList;

@@ -10,6 +10,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.internal.wire.datagram.Reassembler;
 import org.ftqueue.internal.wire.datagram.ReplyList;
 
 /**

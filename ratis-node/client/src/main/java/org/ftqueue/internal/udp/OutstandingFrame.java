@@ -3,6 +3,7 @@ package org.ftqueue.internal.udp;
 import java.util.List;
 import org.ftqueue.internal.wire.datagram.FrameId;
 import org.ftqueue.internal.wire.datagram.Packet;
+import org.ftqueue.internal.wire.datagram.Reassembler;
 import org.ftqueue.internal.wire.datagram.ReplyAddress;
 
 /** One sequence number of a client and what is in its frame now. */

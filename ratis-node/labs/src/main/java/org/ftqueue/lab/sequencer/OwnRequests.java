@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
-import org.ftqueue.internal.udp.FrameLimit;
+import org.ftqueue.internal.wire.datagram.FrameLimit;
 import org.ftqueue.internal.wire.datagram.RequestList;
 
 /** Requests of this process: packed into frames as there is room, answered when these are delivered here. Thread-safe. */

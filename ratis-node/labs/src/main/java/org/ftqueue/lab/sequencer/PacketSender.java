@@ -1,8 +1,8 @@
 package org.ftqueue.lab.sequencer;
 
 import java.net.InetSocketAddress;
-import org.ftqueue.internal.udp.FrameParts;
 import org.ftqueue.internal.wire.WireWriter;
+import org.ftqueue.internal.wire.datagram.FrameParts;
 import org.ftqueue.internal.wire.datagram.Header;
 import org.ftqueue.internal.wire.datagram.Packet;
 import org.ftqueue.internal.wire.datagram.PacketCodec;

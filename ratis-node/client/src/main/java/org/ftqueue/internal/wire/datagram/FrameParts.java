@@ -1,4 +1,4 @@
-package org.ftqueue.internal.udp;
+package org.ftqueue.internal.wire.datagram;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,9 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
-import org.ftqueue.internal.wire.datagram.FrameId;
-import org.ftqueue.internal.wire.datagram.Packet;
-import org.ftqueue.internal.wire.datagram.PacketCodec;
 
 /**
  * Carries frames that are longer than a datagram. The protocol sees only whole frames, and to it a frame with a missing part is a lost

@@ -1,4 +1,4 @@
-package org.ftqueue.internal.udp;
+package org.ftqueue.internal.wire.datagram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,11 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.ftqueue.internal.wire.WireWriter;
-import org.ftqueue.internal.wire.datagram.FrameId;
-import org.ftqueue.internal.wire.datagram.Header;
-import org.ftqueue.internal.wire.datagram.Packet;
-import org.ftqueue.internal.wire.datagram.PacketCodec;
-import org.ftqueue.internal.wire.datagram.ReplyAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

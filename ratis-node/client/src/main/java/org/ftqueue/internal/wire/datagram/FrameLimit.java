@@ -1,4 +1,4 @@
-package org.ftqueue.internal.udp;
+package org.ftqueue.internal.wire.datagram;
 
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;

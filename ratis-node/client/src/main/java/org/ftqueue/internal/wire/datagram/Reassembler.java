@@ -1,14 +1,14 @@
-package org.ftqueue.internal.udp;
+package org.ftqueue.internal.wire.datagram;
 
 import java.util.Optional;
 
 /** The parts of one answer or frame, in whatever order they come, each once or more often. */
-final class Reassembler {
+public final class Reassembler {
     private byte[][] parts = new byte[0][];
     private int missing;
 
     /** Returns the whole if this was the last part that missed. A part that does not go with the first is ignored. */
-    Optional<byte[]> add(int part, int of, byte[] bytes) {
+    public Optional<byte[]> add(int part, int of, byte[] bytes) {
         if (parts.length == 0) {
             parts = new byte[of][];
             missing = of;
