@@ -64,9 +64,7 @@ import org.ftqueue.shell.render.Format;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
-import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.TypeConversionException;
 
@@ -240,9 +238,6 @@ final class CommandTree {
                 owner.adopt(command.getCommandSpec());
             }
             FreshFields.keepIn(command.getCommandSpec());
-            if (command.getCommandSpec().userObject() instanceof DashedWords) {
-                endOptionsEarly(command.getCommandSpec());
-            }
             parent.addSubcommand(command);
         }
         Map<String, Class<?>> subcommands = subcommands(type);
@@ -251,17 +246,6 @@ final class CommandTree {
             grown |= grow(command, each, Objects.requireNonNull(subcommands.get(each)), words);
         }
         return grown;
-    }
-
-    /** Puts {@code --} before words of which none has a dash. Otherwise the library tries to read each as a number, with two exceptions. */
-    private static void endOptionsEarly(CommandSpec command) {
-        IParameterPreprocessor before = command.preprocessor();
-        command.preprocessor((words, spec, argument, info) -> {
-            if (words.stream().noneMatch(word -> word.startsWith("-"))) {
-                words.push("--");
-            }
-            return before.preprocess(words, spec, argument, info);
-        });
     }
 
     /** Returns the class of the command below the root that has this name. */

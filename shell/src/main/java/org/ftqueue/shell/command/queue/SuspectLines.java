@@ -44,15 +44,10 @@ final class SuspectLines {
             return false;
         }
         int depth = 0;
-        boolean inString = false;
-        boolean escaped = false;
         for (int at = 0; at < line.length; at++) {
             byte next = line[at];
-            if (inString) {
-                inString = escaped || next != '"';
-                escaped = !escaped && next == '\\';
-            } else if (next == '"') {
-                inString = true;
+            if (next == '"') {
+                at = endOfString(line, at + 1);
             } else if (next == '{' || next == '[') {
                 depth++;
             } else if ((next == '}' || next == ']') && --depth == 0) {
@@ -60,6 +55,15 @@ final class SuspectLines {
             }
         }
         return true;
+    }
+
+    /** Returns the index of the closing quote, or one beyond the line. */
+    private static int endOfString(byte[] line, int from) {
+        int at = from;
+        while (at < line.length && line[at] != '"') {
+            at += line[at] == '\\' ? 2 : 1;
+        }
+        return at;
     }
 
     /** After its first brackets, JSON has a name, or in an array also a number. Text such as {@code [INFO] started} has neither. */
