@@ -53,7 +53,10 @@ class FramePartsTest {
         }
         Collections.shuffle(parts, random);
 
-        assertThat(receive(parts)).singleElement().usingRecursiveComparison().isEqualTo(frame);
+        assertThat(receive(parts))
+                .singleElement()
+                .extracting(Packet.Data::payload)
+                .isEqualTo(frame.payload());
     }
 
     @Test

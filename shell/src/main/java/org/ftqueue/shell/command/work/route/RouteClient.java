@@ -75,7 +75,9 @@ final class RouteClient implements AutoCloseable {
         this.address = address;
         this.names = names;
         this.limits = limits;
-        idle = new IdleConnections(limits.idle(), this::after);
+        idle = new IdleConnections(limits.idle(), (time, expiry) -> {
+            var unused = after(time, expiry);
+        });
         reuse = new ReuseCheck(this::probeReuse, checks, limits.idle(), nanos);
         timers.setRemoveOnCancelPolicy(true);
     }
