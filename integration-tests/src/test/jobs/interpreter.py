@@ -13,6 +13,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
+from functools import partial
 from queue import SimpleQueue
 from typing import NamedTuple
 from urllib.parse import urlsplit
@@ -21,6 +22,7 @@ import psycopg
 import pymysql
 
 import ftqueue
+from ftqueue._connection import _forms
 from ftqueue._worker import _remembered, _run
 
 URL = urlsplit(sys.argv[1].removeprefix("jdbc:"))
@@ -159,9 +161,8 @@ class Run:
             case "enqueue":
                 # A task's enqueue does this, but with the client of the process.
                 push = ftqueue.commands.push(f"{self.queue}-out", name, ids=True)
-                _run.current_run().calls.push(
-                    _remembered.call_of(f"{self.queue}-out", name.encode(), {}), push, self.client._execute
-                )
+                call = _remembered.call_of(f"{self.queue}-out", name.encode(), {})
+                _forms.finished(_run.current_run().calls.push(call, push, partial(_forms.execute, self.client, suspends=False)))
             case "fail" | "flaky":
                 if verb == "fail" or point not in self.failed_at:
                     self.failed_at.add(point)

@@ -219,7 +219,7 @@ class OutputContractIT {
     void aGroupAcceptsItsLargestItemInEveryFormat() {
         ftq.done("--dir", group(), "queue", "create", "largest");
         Set<Integer> codes = new TreeSet<>();
-        for (int bytes = 1_250; bytes < 1_260; bytes++) {
+        for (int bytes = 58_980; bytes < 58_990; bytes++) {
             List<String> push = List.of("--dir", group(), "queue", "push", "largest", "x".repeat(bytes));
             int code = ftq.run(push).code();
             assertThat(ftq.run(join(push, List.of("-o", "json"))).code())
