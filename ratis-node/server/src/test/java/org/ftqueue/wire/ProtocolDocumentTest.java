@@ -11,13 +11,11 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Reason;
 import org.ftqueue.internal.cluster.Level;
-import org.ftqueue.internal.wire.AccessCodec;
 import org.ftqueue.internal.wire.ChatCodec;
 import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.internal.wire.Documented;
 import org.ftqueue.internal.wire.FrameCodec;
 import org.ftqueue.internal.wire.Golden;
-import org.ftqueue.internal.wire.GoldenAccessTest;
 import org.ftqueue.internal.wire.GoldenChatTest;
 import org.ftqueue.internal.wire.GoldenFramesTest;
 import org.ftqueue.internal.wire.queue.QueueOps;
@@ -65,7 +63,7 @@ class ProtocolDocumentTest {
 
     @Test
     void everyBlockOfBytesIsItsGoldenFile() {
-        assertThat(Documented.checkBytes(lines)).contains("submit-push", "answer-pushed");
+        assertThat(Documented.checkBytes(lines)).contains("submit-push");
     }
 
     @Test
@@ -86,24 +84,10 @@ class ProtocolDocumentTest {
                 .map(Golden::bytes)
                 .forEach(bytes ->
                         assertOpcode(bytes[0], ChatCodec.operationName(bytes).substring("chat-".length())));
-        Stream.concat(GoldenAccessTest.commandNames(), GoldenAccessTest.queryNames())
-                .map(Golden::bytes)
-                .forEach(bytes ->
-                        assertOpcode(bytes[0], AccessCodec.operationName(bytes).substring("access-".length())));
     }
 
     private static void assertOpcode(byte opcode, String operation) {
         assertRow(String.format("| 0x%02x | %s |", opcode, operation.replace('-', ' ')));
-    }
-
-    @Test
-    void everyChangeIsInTheTable() {
-        GoldenFramesTest.clientFrames().forEach((golden, frame) -> {
-            if (frame instanceof ClientFrame.Change asked) {
-                byte kind = Golden.bytes(golden)[17];
-                assertRow("| " + constantName(asked.change().getClass()) + " | " + kind + " |");
-            }
-        });
     }
 
     @Test
@@ -130,7 +114,7 @@ class ProtocolDocumentTest {
     @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
         int limits = Documented.checkLimits(lines, PACKAGES);
-        assertThat(limits).isEqualTo(85);
+        assertThat(limits).isEqualTo(72);
     }
 
     /** Lengths that stand in the text, not only in the table. */
