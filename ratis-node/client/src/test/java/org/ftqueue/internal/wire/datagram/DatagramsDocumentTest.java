@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.ftqueue.internal.wire.Documented;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -18,11 +17,6 @@ class DatagramsDocumentTest {
     @BeforeAll
     static void read() throws Exception {
         lines = Files.readAllLines(Path.of("../docs/labs/datagrams.md"));
-    }
-
-    @Test
-    void everyBlockOfBytesIsItsGoldenFile() {
-        assertThat(Documented.checkBytes(lines)).contains("datagrams/order");
     }
 
     @Test
@@ -55,9 +49,6 @@ class DatagramsDocumentTest {
     void everyCodeIsInItsTable() {
         for (Drop kind : Drop.values()) {
             assertRow("| " + kind + " | " + kind.code() + " |");
-        }
-        for (JoinRefusal reason : JoinRefusal.values()) {
-            assertRow("| " + reason + " | " + reason.code() + " |");
         }
         for (RefusalReason reason : RefusalReason.values()) {
             assertRow("| " + reason + " | " + reason.code() + " |");

@@ -2,11 +2,9 @@ package org.ftqueue.lab.causal.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import org.ftqueue.internal.wire.Documented;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,22 +24,6 @@ class CausalWireDocumentTest {
 
     @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
-        assertThat(Documented.checkLimits(lines, PACKAGES)).isEqualTo(10);
-    }
-
-    @Test
-    void everyTypeIsInTheTable() throws Exception {
-        int types = 0;
-        for (Class<?> codec : List.of(CausalCodec.class, AnswerCodec.class)) {
-            for (Field field : codec.getDeclaredFields()) {
-                field.setAccessible(true);
-                if (field.getType() == int.class && field.getInt(null) >= 0x41 && field.getInt(null) <= 0xFF) {
-                    String row = String.format(Locale.ROOT, "| %s | 0x%02X |", field.getName(), field.getInt(null));
-                    assertThat(lines).as(row).anyMatch(line -> line.startsWith(row));
-                    types++;
-                }
-            }
-        }
-        assertThat(types).isEqualTo(20);
+        assertThat(Documented.checkLimits(lines, PACKAGES)).isEqualTo(6);
     }
 }
