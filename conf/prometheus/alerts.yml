@@ -1,4 +1,4 @@
-# Alert rules for FTQueue. The manual has a section for each in operating/monitoring.md. Adapt to your queues: the age in
+# Alert rules for FTQueue. The manual says how to use them in operating/monitoring.md. Adapt to your queues: the age in
 # FtqueueItemsWaitLong and FtqueuePausedQueueWaits, the rest of the disk in FtqueueDiskFills, the ratio in FtqueueJobsFail.
 # Each cluster is one job, and the names of these jobs begin with "ftqueue". A target that showed the metrics of an outbox relay
 # in the last day is not taken for a node.

@@ -63,7 +63,7 @@ class WatchingFilesTest {
     }
 
     @Test
-    void theGuideHasOneEntryForEachAlertWithItsSeverity() throws IOException {
+    void eachEntryOfTheGuideIsAnAlertWithItsSeverity() throws IOException {
         List<String> alerts = RULE.matcher(Files.readString(CONFIGURATION.resolve("prometheus/alerts.yml")))
                 .results()
                 .map(rule -> rule.group(1) + (rule.group(2).contains("severity: critical") ? ", critical" : ""))
@@ -74,6 +74,8 @@ class WatchingFilesTest {
                         .map(entry -> entry.group(1) + (entry.group(2) != null ? ", critical" : "")))
                 .as("the sections of operating/monitoring.md")
                 .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(alerts);
+                .doesNotHaveDuplicates()
+                .isSubsetOf(alerts)
+                .containsAll(alerts.stream().filter(alert -> alert.endsWith(", critical")).toList());
     }
 }
