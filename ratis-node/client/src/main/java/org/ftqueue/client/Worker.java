@@ -54,7 +54,8 @@ public final class Worker implements AutoCloseable {
     /**
      * Completes when the last handler has ended and the cluster knows of it, after {@link #stop} or for a reason that
      * {@link WorkOptions} give; exceptionally if the work cannot go on, because there is no such queue, a right
-     * is missing, or of a {@link WorkerFaultException}.
+     * is missing, or of a {@link WorkerFaultException}. That is also the cause if the worker gives up handlers that still run a minute
+     * after their timeout.
      */
     public CompletableFuture<Void> ended() {
         return loop.ended().copy();

@@ -125,12 +125,12 @@ class WorkerTest extends WorkerFixture {
     @Test
     void aHandlerBeyondItsLimitLosesTheItemToAnotherWorkerAndIsTold() {
         push("a");
-        work(JOBS.withLimit(Duration.ofMinutes(10)), HOUR, item -> item.push("results", "late"));
+        work(JOBS.withLimit(Duration.ofMinutes(10)), 10 * MINUTE + 55 * SECOND, item -> item.push("results", "late"));
         cluster.pass(SECOND);
         work(cluster.client(OPTIONS), JOBS, 0, item -> item.push("results", "in time"));
         cluster.pass(10 * MINUTE);
         assertThat(heard).containsExactly("overdue a");
-        cluster.pass(MINUTE);
+        cluster.pass(50 * SECOND);
         assertThat(heard).containsExactly("overdue a", "done a");
         cluster.pass(HOUR);
         assertThat(heard).containsExactly("overdue a", "done a", "lost a");
@@ -140,7 +140,7 @@ class WorkerTest extends WorkerFixture {
     @Test
     void aLateAcknowledgementCountsIfNobodyElseGotTheItem() {
         push("a");
-        work(JOBS.withLimit(Duration.ofMinutes(10)), HOUR, item -> Thread.interrupted());
+        work(JOBS.withLimit(Duration.ofMinutes(10)), 10 * MINUTE + 55 * SECOND, item -> Thread.interrupted());
         cluster.pass(2 * HOUR);
         assertThat(heard).containsExactly("overdue a", "done a");
     }

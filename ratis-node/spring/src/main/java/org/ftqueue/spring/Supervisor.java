@@ -53,16 +53,17 @@ final class Supervisor {
             conflicts.put(subject, error);
         });
         for (WorkerMethod method : methods) {
+            WorkHandler handler = observations.process(
+                    method.queue().toString(),
+                    RunningJob.around(method.handler(declarations.beans(), declarations.bodies())));
             pending.add(workerTask(
-                    method,
-                    observations.process(
-                            method.queue().toString(),
-                            RunningJob.around(method.handler(declarations.beans(), declarations.bodies())))));
+                    method, new RunningHandlers(handler, method.options().parallel())));
         }
     }
 
-    private Task workerTask(WorkerMethod method, WorkHandler handler) {
+    private Task workerTask(WorkerMethod method, RunningHandlers handler) {
         return new Task(method.toString(), () -> {
+            handler.requireFewStuck();
             // No job runs before the limits of its queue are set.
             declarations.declareForUse(method.queue());
             // A push in once needs a running relay.
@@ -71,7 +72,7 @@ final class Supervisor {
         });
     }
 
-    private synchronized void startWorker(WorkerMethod method, WorkHandler handler) {
+    private synchronized void startWorker(WorkerMethod method, RunningHandlers handler) {
         if (stopped.getCount() == 0) {
             return;
         }

@@ -296,6 +296,11 @@ final class HeldItem {
         leaveHandler(() -> interrupted(new InterruptedException("its handler did not finish")));
     }
 
+    /** Counts the attempt of a handler that is stuck. */
+    void failWithoutHandler() {
+        leaveHandler(() -> failed(FailureText.withoutFrames(new TimeoutException("its handler did not finish"))));
+    }
+
     /** Gives the item back uncounted, and leaves its last failure as it is. */
     void giveBackUnstarted(Throwable why, long delayMillis) {
         leaveHandler(() -> giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, ""), why));

@@ -162,9 +162,13 @@ public final class LoggedWork implements WorkListener {
     static void stuck(WorkItem item, int stuck, int parallel) {
         LOG.log(
                 Level.ERROR,
-                "the handler of " + name(item) + " ignores the interrupt at its timeout; " + stuck + " of "
-                        + parallel + " handlers are stuck"
-                        + (stuck < parallel ? "" : ", so the worker takes no items; restart the process"));
+                "the handler of " + name(item) + " ignores the interrupt at its timeout; " + stuck + " of " + parallel
+                        + " handlers are stuck");
+    }
+
+    static String ignoresTimeout(WorkItem item) {
+        return "the handler of " + name(item) + " ignores its timeout; restart the process to end its thread, and give"
+                + " its blocking calls timeouts of their own";
     }
 
     /** Logs a failure after which the item may be retried or a dead letter. */

@@ -243,6 +243,10 @@ public final class WorkLoop {
     // ---- taking
 
     private void next() {
+        if (!stuck.isEmpty() && (left == 0 || stuck.size() == options.parallel())) {
+            giveUpStuckHandlers();
+            return;
+        }
         if (loneRuns.stopsTakes() && (disconnected || !taking && exchanging == 0 && late == 0)) {
             loneRuns.reportIfIdle(
                     suspect -> held.stream().allMatch(each -> each.equals(suspect) || stuck.contains(each)));
@@ -262,6 +266,14 @@ public final class WorkLoop {
         }
     }
 
+    /** Ends a worker that would otherwise wait for them for ever. Their threads stay, so it must start no further handler. */
+    private void giveUpStuckHandlers() {
+        List<HeldItem> items = List.copyOf(stuck);
+        stuck.clear();
+        fail(new WorkerFaultException(LoggedWork.ignoresTimeout(items.get(0).item())));
+        items.forEach(HeldItem::failWithoutHandler);
+    }
+
     private int free() {
         return (loneRuns.stopsTakes() ? 0 : throttle.slots()) - running - exchanging;
     }
@@ -271,7 +283,7 @@ public final class WorkLoop {
     }
 
     private boolean isIdle() {
-        return held.size() == faults.suspects();
+        return held.size() == faults.suspects() + stuck.size();
     }
 
     /** Whether empty queues decide something, and nobody is left here whose results could be waited for. */
@@ -488,7 +500,7 @@ public final class WorkLoop {
         }
     }
 
-    /** The handler runs long after its timeout. The worker goes on waiting for it, since a late result counts. */
+    /** The handler runs long after its timeout. While the worker has other slots and work, a late result counts. */
     void stuck(HeldItem item) {
         stuck.add(item);
         loneRuns.endTurn(item);

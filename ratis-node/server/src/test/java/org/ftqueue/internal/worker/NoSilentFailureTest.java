@@ -237,12 +237,61 @@ class NoSilentFailureTest extends WorkerFixture {
         assertLogged("is not pushed");
     }
 
-    @Test
-    void aWorkerWhoseHandlersAreAllStuckSaysSo() {
+    /** With two slots, the second attempt of the job takes the other one. */
+    @ParameterizedTest
+    @CsvSource({"1, 60", "2, 90"})
+    void aWorkerWhoseHandlersAreAllStuckEnds(int parallel, long secondsAlive) {
         push("a");
-        work(JOBS.withLimit(Duration.ofSeconds(1)), HOUR, this::note);
+        WorkLoop loop = work(JOBS.withLimit(Duration.ofSeconds(1)).withParallel(parallel), HOUR, this::note);
+        cluster.pass(secondsAlive * SECOND);
+        assertThat(loop.ended()).isNotDone();
+        cluster.pass(10 * SECOND);
+        assertThat(log.lines).anyMatch(line -> line.contains(parallel + " of " + parallel + " handlers are stuck"));
+        assertEndedForAStuckHandler(loop, parallel);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stop", "count", "empty"})
+    void aStuckHandlerDoesNotKeepItsWorkerFromEnding(String end) {
+        push("a");
+        WorkOptions options =
+                JOBS.withLimit(Duration.ofSeconds(1)).withLease(LONG).withParallel(2);
+        WorkLoop loop = work(
+                switch (end) {
+                    case "count" -> options.withCount(1);
+                    case "empty" -> options.withUntilEmpty();
+                    default -> options;
+                },
+                HOUR,
+                this::note);
         cluster.pass(2 * MINUTE);
-        assertLogged("1 of 1 handlers are stuck", "takes no items");
+        if (end.equals("stop")) {
+            assertThat(loop.ended()).isNotDone();
+            loop.stop();
+            cluster.pass(SECOND);
+        }
+        assertEndedForAStuckHandler(loop, 1);
+    }
+
+    private void assertEndedForAStuckHandler(WorkLoop loop, int attempts) {
+        assertThat(loop.ended())
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withCauseInstanceOf(WorkerFaultException.class)
+                .withMessageContaining("ignores its timeout");
+        assertThat(items()).singleElement().satisfies(job -> {
+            assertThat(job.deliveries()).isEqualTo(attempts);
+            assertThat(job.failure().orElseThrow().reason()).contains("timeout after 1000 ms", "did not finish");
+        });
+    }
+
+    @Test
+    void aLongJobWithinItsTimeoutIsNotStuck() {
+        push("a");
+        WorkLoop loop = work(JOBS, HOUR - SECOND, this::note);
+        cluster.pass(2 * HOUR);
+        assertThat(heard).containsExactly("done a");
+        assertThat(loop.ended()).isNotDone();
     }
 
     @Test
