@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.GroupOverrides;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
@@ -13,9 +12,18 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.client.FtqClient;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 
 /** The queues, schedules and workers that the application's beans declare. They are looked up at each call. Thread-safe. */
 record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bodies bodies) {
+    /** Returns {@code spring.application.name}, or else the package of the application's class. */
+    String application() {
+        String name = String.valueOf(beans.resolveEmbeddedValue("${spring.application.name:}"));
+        return name.isBlank() && AutoConfigurationPackages.has(beans)
+                ? String.join(",", new TreeSet<>(AutoConfigurationPackages.get(beans)))
+                : name;
+    }
+
     List<WorkerMethod> workers() {
         return WorkerMethod.findAll(beans);
     }
@@ -68,7 +76,7 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
         }
     }
 
-    /** Adds a schedule. An equal one is left alone, so that a restart loses no due time. Blocks. */
+    /** Adds a schedule, or replaces one that differs. Blocks. */
     void declare(ScheduleDefinition schedule) {
         QueueRef queue = QueueRef.of(schedule.queue());
         Label own = FtqSchedule.ownGroup(schedule.name());
@@ -84,8 +92,6 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
                 throw e;
             }
             Blocking.get(client.replaceSchedule(schedule));
-            LogFactory.getLog(FtqSchedule.class)
-                    .info("the application has replaced a schedule that differed: " + schedule);
         }
     }
 }

@@ -7,7 +7,8 @@ import org.ftqueue.api.Timetable;
 
 /**
  * As a bean, declares a recurring job. The cluster pushes it once for each due time, however many instances run. It replaces a different
- * schedule of that name, and stays in the cluster when the bean is removed.
+ * schedule of that name. If you remove or rename the bean, the application removes its schedule about 3 minutes after the last instance
+ * with that bean has ended, provided that it still has a worker or another schedule for the queue.
  *
  * @param queue is created if it does not exist
  * @param body as for {@link FtqTemplate#push(String, Object)}

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.Worker;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,11 @@ final class Supervisor {
     private static final Log LOG = LogFactory.getLog(Supervisor.class);
     private static final long RETRY_SECONDS = 5;
 
+    /** A round of the schedules every 30 seconds. */
+    static final int PASSES_PER_ROUND = 6;
+
     private final Declarations declarations;
+    private final DeclaredSchedules schedules;
     private final JobObservations observations;
     private final ConcurrentLinkedQueue<Task> pending = new ConcurrentLinkedQueue<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
@@ -29,6 +34,7 @@ final class Supervisor {
     private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final boolean hasWorkers;
+    private long passes;
     private @Nullable Thread thread;
     private volatile Runnable startRelays = () -> {};
 
@@ -41,11 +47,11 @@ final class Supervisor {
         declarations
                 .queues()
                 .forEach(queue -> pending.add(new Task("queue '" + queue + "'", () -> declarations.declare(queue))));
-        declarations
-                .schedules()
-                .forEach(schedule -> pending.add(
-                        new Task("schedule '" + schedule.name() + "'", () -> declarations.declare(schedule))));
         List<WorkerMethod> methods = settings.enabled() ? declarations.workers() : List.of();
+        this.schedules = new DeclaredSchedules(declarations, methods);
+        for (ScheduleDefinition bean : schedules.beans()) {
+            pending.add(new Task("schedule '" + bean.name() + "'", () -> schedules.declare(bean)));
+        }
         this.hasWorkers = !methods.isEmpty();
         WorkerMethod.conflicts(methods).forEach((queue, error) -> {
             String subject = "workers of queue '" + queue + "'";
@@ -85,7 +91,7 @@ final class Supervisor {
         workers.add(declarations.client().work(method.options(), handler, log));
     }
 
-    /** Tries each pending task once. Blocks; for one thread at a time. */
+    /** Tries each pending task once, and runs a round of the schedules if one is due. Blocks; for one thread at a time. */
     void runPending() {
         for (int left = pending.size(); left > 0 && stopped.getCount() > 0; left--) {
             Task task = pending.remove();
@@ -95,6 +101,9 @@ final class Supervisor {
             } catch (RuntimeException | Error e) {
                 failed(task, e);
             }
+        }
+        if (++passes % PASSES_PER_ROUND == 0 && stopped.getCount() > 0) {
+            schedules.runRound();
         }
     }
 
