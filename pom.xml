@@ -30,7 +30,7 @@
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
     <ratis.version>3.3.0</ratis.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- That of Spring Boot 3.5. The client is tested on it, too. -->
     <netty.older.version>4.1.135.Final</netty.older.version>
     <!-- Wants Netty 4.2 at least as new as the one it was built against. The newest one whose generator can be had. -->
@@ -40,24 +40,24 @@
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jline.version>3.30.16</jline.version>
+    <jline.version>3.30.17</jline.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <pcollections.version>4.0.2</pcollections.version>
     <re2j.version>1.8</re2j.version>
     <chartjs.version>4.5.1</chartjs.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- The starter is compiled with the oldest Spring Boot that it supports. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring.version>6.2.19</spring.version>
-    <spring-boot-4.version>4.2.0</spring-boot-4.version>
-    <jackson-3.version>3.1.8</jackson-3.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
+    <jackson-3.version>3.1.10</jackson-3.version>
     <!-- For the tests of the outbox. -->
-    <hibernate.version>6.6.53.Final</hibernate.version>
+    <hibernate.version>6.6.59.Final</hibernate.version>
     <h2.version>2.3.232</h2.version>
     <sqlite.version>3.53.4.0</sqlite.version>
     <mysql-connector.version>9.7.0</mysql-connector.version>
@@ -65,8 +65,8 @@
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <!-- Beside ours in benchmarks; no part of the product. -->
-    <zookeeper.version>3.9.6</zookeeper.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <amqp-client.version>5.38.0</amqp-client.version>
     <jnats.version>2.21.5</jnats.version>
@@ -78,7 +78,7 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <japicmp.version>0.27.0</japicmp.version>
     <!-- The last Error Prone that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -529,7 +529,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
           <executions>
             <execution>
               <goals>

@@ -126,7 +126,7 @@
       <!-- Spring Cloud AWS needs it, and does not bring it. -->
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>3.3.0</version>
+      <version>3.3.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
