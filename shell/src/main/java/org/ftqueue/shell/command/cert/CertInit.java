@@ -44,7 +44,7 @@ final class CertInit extends ShellCommand {
         String name = cluster.required();
         CertificateDirectory directory = CertificateDirectory.of(shell);
         directory.requireFree(List.of(CertificateDirectory.AUTHORITY), force);
-        CertificateAuthority authority = Identities.authority(name, lifetime.orElse(DAYS));
+        CertificateAuthority authority = Identities.authority(name, lifetime.ofAuthority());
         return shell.print(CertificateTable.ofOwners(
                 List.of(directory.write(CertificateDirectory.AUTHORITY, authority.identity()))));
     }

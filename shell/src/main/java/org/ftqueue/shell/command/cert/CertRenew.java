@@ -82,7 +82,7 @@ final class CertRenew extends ShellCommand {
         }
         if (!others.isEmpty()) {
             CertificateAuthority authority = directory.authority();
-            Validity validity = Issuing.within(authority, lifetime.orElse(Issuing.DAYS), shell);
+            Validity validity = lifetime.within(authority, shell);
             for (Map.Entry<Path, IdentityFile> one : others.entrySet()) {
                 CertifiedKey issued = authority.issue(profile(one.getValue().certificate()), validity);
                 X509Certificate old = one.getValue().certificate();
@@ -121,7 +121,7 @@ final class CertRenew extends ShellCommand {
                     + CertificateName.of(certificate).name() + "' was issued by another CA, which has to renew it");
         }
         return new CertificateAuthority(new CertifiedKey(authority.key(), List.of(certificate)))
-                .renewed(lifetime.orElse(CertInit.DAYS))
+                .renewed(lifetime.ofAuthority())
                 .identity();
     }
 

@@ -30,6 +30,7 @@ public final class ClusterAuthority {
     public ClusterAuthority(Path path, String cluster, boolean mayCreate, Invocation shell) throws IOException {
         this.directory = new CertificateDirectory(path);
         this.cluster = cluster;
+        LifetimeOption lifetime = new LifetimeOption();
         Path file = directory.file(CertificateDirectory.AUTHORITY);
         if (!Files.exists(file)) {
             if (!mayCreate) {
@@ -38,8 +39,7 @@ public final class ClusterAuthority {
             }
             directory.write(
                     CertificateDirectory.AUTHORITY,
-                    Identities.authority(cluster, LifetimeOption.fromNow(CertInit.DAYS))
-                            .identity());
+                    Identities.authority(cluster, lifetime.ofAuthority()).identity());
         }
         this.authority = directory.authority();
         Optional<String> known = ShownCertificate.clusterOf(authority.identity().certificate());
@@ -47,7 +47,7 @@ public final class ClusterAuthority {
             throw Failure.configuration("the CA in " + path + " belongs to cluster " + known.get() + ", not " + cluster
                     + "; choose another directory");
         }
-        this.validity = Issuing.within(authority, LifetimeOption.fromNow(Issuing.DAYS), shell);
+        this.validity = lifetime.within(authority, shell);
     }
 
     /** Writes a new certificate for the node, which other programs accept at this host; returns its file. */

@@ -2,8 +2,6 @@ package org.ftqueue.shell.command.cert;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +21,6 @@ import picocli.CommandLine.Option;
 
 /** What making certificates for nodes and for clients has in common. */
 final class Issuing {
-    /** No list tells which keys were stolen, so the time in which one is of use ends by itself. */
-    static final int DAYS = 365;
-
     private record Requested(Path request, Path file) {}
 
     private static final Table<Requested> REQUESTS = new Table<Requested>()
@@ -60,7 +55,7 @@ final class Issuing {
         CertificateAuthority authority = directory.authority();
         Map<String, Profile> wanted = profiles.apply(clusterOf(directory, authority));
         directory.requireFree(List.copyOf(wanted.keySet()), force);
-        Validity validity = within(authority, lifetime.orElse(DAYS), shell);
+        Validity validity = lifetime.within(authority, shell);
         List<Path> written = new ArrayList<>();
         for (Map.Entry<String, Profile> one : wanted.entrySet()) {
             written.add(directory.write(one.getKey(), authority.issue(one.getValue(), validity)));
@@ -90,19 +85,5 @@ final class Issuing {
         return known.or(() -> given)
                 .orElseThrow(() -> Failure.usage("for which cluster? The CA in " + directory.path()
                         + " does not say; add --cluster NAME, or --config FILE of the cluster"));
-    }
-
-    /** Nobody believes a certificate for longer than the authority's own. */
-    static Validity within(CertificateAuthority authority, Validity wanted, Invocation shell) {
-        X509Certificate own = authority.identity().certificate();
-        Instant end = own.getNotAfter().toInstant();
-        if (!end.isAfter(Instant.now())) {
-            throw Failure.configuration("the CA certificate expired on " + end + "; 'ftq cert renew FILE' renews it");
-        }
-        if (end.isAfter(wanted.until())) {
-            return wanted;
-        }
-        shell.output().remark("the certificate expires with the CA certificate, on " + end);
-        return new Validity(wanted.from(), end);
     }
 }

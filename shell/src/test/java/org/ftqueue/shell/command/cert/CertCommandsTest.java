@@ -73,7 +73,7 @@ class CertCommandsTest {
         }
         assertThat(ftq("cert", "show").lines().map(line -> line.substring(line.indexOf('\t') + 1)))
                 .element(1)
-                .isEqualTo("Jörg \"x\", y\t365");
+                .isEqualTo("Jörg \"x\", y\t3650");
     }
 
     @Test
@@ -117,7 +117,7 @@ class CertCommandsTest {
         Path link = Files.createSymbolicLink(certs.resolve("link.pem"), file);
         IdentityFile before = IdentityFile.read(file);
 
-        assertThat(ftq("cert", "renew", link.toString())).endsWith("link.pem\tn1\t365\n");
+        assertThat(ftq("cert", "renew", link.toString())).endsWith("link.pem\tn1\t3650\n");
 
         IdentityFile after = IdentityFile.read(file);
         assertThat(link).isSymbolicLink();

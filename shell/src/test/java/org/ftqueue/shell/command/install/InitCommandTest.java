@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
@@ -63,6 +65,18 @@ class InitCommandTest {
                 .content()
                 .contains("CERTIFICATE")
                 .doesNotContain("KEY");
+    }
+
+    @Test
+    void noCertificateEndsBeforeItsCa() throws IOException {
+        operator.init("a.example");
+
+        Instant end =
+                IdentityFile.read(operator.path("prod/certs/authority.pem")).end();
+        assertThat(end).isAfter(Instant.now().plus(Duration.ofDays(3_600)));
+        assertThat(operator.bundle("n1").identity().end()).isEqualTo(end);
+        assertThat(IdentityFile.read(operator.path("prod/certs/admin.pem")).end())
+                .isEqualTo(end);
     }
 
     @Test

@@ -154,7 +154,7 @@ class NodeInstallTest {
         assertRefused(good + " ".repeat(OwnFiles.MAX_BYTES), "larger than 1 MiB");
         Machine machine = new PlainDirectory(operator.path("a"), line -> {});
         assertThatThrownBy(() -> new Installer(
-                        operator.bundle("n1"), machine, Instant.now().plus(Duration.ofDays(366))))
+                        operator.bundle("n1"), machine, Instant.now().plus(Duration.ofDays(3_651))))
                 .hasMessageContaining("expired");
     }
 
