@@ -169,12 +169,10 @@ final class CsvJobs {
     }
 
     private void reportOtherRows(Consumer<String> remarks) {
-        if (headerLine > 0 && file.headerLine().isEmpty() && (file.rows() || hasTitle)) {
+        if (hasTitle && file.headerLine().isEmpty()) {
             remarks.accept(file.source() + ": line " + headerLine + " is the header, "
                     + Excerpts.quote(String.join(", ", names))
-                    + (hasTitle
-                            ? ", and the text above it is skipped; --header-line names another line"
-                            : "; with --no-header, it is a job"));
+                    + ", and the text above it is skipped; --header-line names another line");
         }
         if (skipped > 0) {
             remarks.accept(file.source() + ": odd rows that are skipped: " + skipped);
@@ -183,6 +181,13 @@ final class CsvJobs {
 
     private void readHeader(CsvRow header) {
         headerLine = header.line();
+        if (file.headerLine().isEmpty() && !file.hasKnownNames()) {
+            throw file.ambiguous(
+                    headerLine,
+                    Excerpts.quote(String.join(", ", header.trimmed().cells()))
+                            + " may be the header, a title or a job; add --header-line " + headerLine
+                            + " if it names the columns, that option with a later line, or --no-header");
+        }
         headerIsQuoted = !header.quoted().isEmpty();
         Set<String> seen = new HashSet<>();
         for (String cell : header.cells()) {
@@ -209,14 +214,8 @@ final class CsvJobs {
     private RecordField fieldOf(String name) {
         if (!file.rows()) {
             return RecordField.named(name);
-        } else if (file.headerLine().isEmpty() && CsvLayout.isValue(name)) {
-            throw new IllegalArgumentException(
-                    Excerpts.quote(name)
-                            + " looks like a value, not like the name of a column; give the line of the header with --header-line, or use --no-header");
         }
-        return file.groupFrom().map(RecordField::normal).equals(Optional.of(RecordField.normal(name)))
-                ? RecordField.GROUP
-                : RecordField.IGNORED;
+        return file.hasGroupIn(name) ? RecordField.GROUP : RecordField.IGNORED;
     }
 
     private Job job(CsvRow row) {

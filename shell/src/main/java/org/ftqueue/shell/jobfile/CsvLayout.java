@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.records.RecordField;
@@ -25,7 +26,6 @@ record CsvLayout(String separator, long headerLine) {
     private static final String NO_SEPARATOR = "\u001f";
 
     private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[\r\n]");
-    private static final Pattern VALUE = Pattern.compile("[-+]?[0-9][-+0-9.,:/ TZ]*+|[^@ ]++@[^@ ]++|https?://.*+");
     private static final String POWERSHELL_TYPE = "#TYPE ";
     private static final int MAX_TITLE_ROWS = 20;
 
@@ -33,12 +33,6 @@ record CsvLayout(String separator, long headerLine) {
     private record Candidate(String separator, CsvRow header, List<CsvRow> rows) {
         long fittingRows() {
             return asWideAs(header, rows);
-        }
-
-        /** As in {@code name} above {@code Smith, Ann}. */
-        boolean mayBeOneColumn() {
-            int at = rows.indexOf(header);
-            return at > 0 && isSpaced(header) && rows.get(at - 1).cells().size() == 1;
         }
     }
 
@@ -63,11 +57,6 @@ record CsvLayout(String separator, long headerLine) {
                         .thenComparingInt(each -> each.header().filled()));
         if (best.isPresent()) {
             Candidate found = best.get();
-            if (file.rows() && found.mayBeOneColumn()) {
-                throw file.mistake(
-                        found.header().line(),
-                        "this may be a header below a title, or a row of a single column; give the line of the header with --header-line");
-            }
             return new CsvLayout(
                     found.separator() + (given.isEmpty() && isSpaced(found.header()) ? " " : ""),
                     found.header().line());
@@ -91,11 +80,6 @@ record CsvLayout(String separator, long headerLine) {
                         && file.source().toLowerCase(Locale.ROOT).endsWith(".tsv"));
     }
 
-    /** Returns whether a cell looks like data rather than the name of a column. */
-    static boolean isValue(String cell) {
-        return VALUE.matcher(CsvRow.trim(cell)).matches();
-    }
-
     private static List<CsvRow> rows(JobFile file, String head, String separator, int firstLine) throws IOException {
         List<CsvRow> rows = new ArrayList<>();
         try {
@@ -110,43 +94,16 @@ record CsvLayout(String separator, long headerLine) {
                 .toList();
     }
 
+    /** Returns the first row with a known name. Without such names, it is the first row, which the user must confirm. */
     private static Optional<CsvRow> header(JobFile file, List<CsvRow> rows) {
-        if (file.headerLine().isPresent() || rows.isEmpty()) {
+        if (file.headerLine().isPresent() || !file.hasKnownNames()) {
             return rows.stream().findFirst();
-        } else if (file.rows()) {
-            return Optional.of(belowTitle(rows));
         }
-        List<CsvRow> top = rows.subList(0, Math.min(rows.size(), MAX_TITLE_ROWS));
-        return top.stream()
-                .filter(row -> row.cells().stream().anyMatch(RecordField::isBody))
+        Predicate<String> known = file.rows() ? cell -> file.hasGroupIn(CsvRow.trim(cell)) : RecordField::isBody;
+        return rows.stream()
+                .limit(MAX_TITLE_ROWS)
+                .filter(row -> row.cells().stream().anyMatch(known))
                 .findFirst();
-    }
-
-    /**
-     * Without known names, a title is told by its shape: it is narrower than the table, and has single cells or an empty row below it.
-     * Otherwise the first row is the header, so that a header with too few names is reported and not skipped.
-     */
-    private static CsvRow belowTitle(List<CsvRow> rows) {
-        CsvRow header = rows.get(0);
-        int widest = header.filled();
-        for (int i = 1; i < Math.min(rows.size(), MAX_TITLE_ROWS); i++) {
-            CsvRow row = rows.get(i);
-            List<CsvRow> table = rows.subList(i, rows.size());
-            boolean setOff = rows.get(i - 1).filled() == 0 || widest == 1;
-            if (row.filled() > widest
-                    && setOff
-                    && row.cells().stream().noneMatch(CsvLayout::isValue)
-                    && 2 * asWideAs(row, table)
-                            > Math.max(
-                                    2,
-                                    table.stream()
-                                            .filter(each -> each.filled() > 0)
-                                            .count())) {
-                return row;
-            }
-            widest = Math.max(widest, row.filled());
-        }
-        return header;
     }
 
     private static long asWideAs(CsvRow header, List<CsvRow> rows) {

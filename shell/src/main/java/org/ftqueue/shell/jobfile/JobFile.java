@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.ftqueue.records.Job;
+import org.ftqueue.records.RecordField;
 import org.ftqueue.shell.environment.Failure;
 
 /**
@@ -70,6 +71,16 @@ public record JobFile(
 
     boolean hasHeader() {
         return !headerLine.equals(Optional.of(NO_HEADER));
+    }
+
+    /** Returns whether a name tells the header of a CSV file from its other rows. */
+    boolean hasKnownNames() {
+        return !rows || groupFrom.isPresent();
+    }
+
+    /** Returns whether {@link #groupFrom} names this column. */
+    boolean hasGroupIn(String column) {
+        return groupFrom.map(RecordField::normal).equals(Optional.of(RecordField.normal(column)));
     }
 
     private boolean isJson(String head) {

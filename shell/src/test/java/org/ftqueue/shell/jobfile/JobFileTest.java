@@ -42,26 +42,9 @@ class JobFileTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    private static final JobFile ROWS = new JobFile(
-            "f",
-            true,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-    private static final JobFile TENANTS = new JobFile(
-            "f",
-            true,
-            Optional.of("Tenant"),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    private static final JobFile ROWS = rows(null, null);
+    private static final JobFile BELOW_HEADER = rows(null, 1);
+    private static final JobFile TENANTS = rows("Tenant", null);
 
     private final List<String> remarks = new ArrayList<>();
 
@@ -81,12 +64,7 @@ class JobFileTest {
                             .extracting(Job::options)
                             .containsExactly(
                                     PushOptions.NONE.inGroup(Label.of("acme")).delayedBy(5_000), PushOptions.NONE);
-                    if (separator.equals(", ") && title.equals("Jobs/")) {
-                        assertThatThrownBy(() -> read(ROWS, saved))
-                                .hasMessageContaining("may be a header below a title");
-                        continue;
-                    }
-                    assertThat(bodies(read(ROWS, saved)))
+                    assertThat(bodies(read(rows("group", null), saved)))
                             .hasSize(2)
                             .endsWith("{\"ITEM\":\"7 €\",\"Group\":\"\",\"delay\":\"\"}");
                 }
@@ -117,16 +95,13 @@ class JobFileTest {
     }
 
     @Test
-    void eachGuessIsReportedAndCanBeOverridden() throws IOException {
+    void aSkippedTitleIsReportedAndEachDetectionCanBeOverridden() throws IOException {
         read(RECORDS, "Jobs\nitem\ncafé\n");
         assertThat(String.join("\n", remarks)).contains("line 2 is the header");
 
-        read(ROWS, "ann\nben\n");
-        assertThat(String.join("\n", remarks)).contains("line 1 is the header, 'ann'");
-
         Charset cyrillic = Charset.forName("windows-1251");
         byte[] saved = "x:y\nname:2026\nПривет:7\n".getBytes(cyrillic);
-        assertThatThrownBy(() -> read(ROWS, saved)).hasMessageContainingAll("line 3, column 1", "--encoding");
+        assertThatThrownBy(() -> read(BELOW_HEADER, saved)).hasMessageContainingAll("line 3, column 1", "--encoding");
         var given = new JobFile(
                 "f",
                 true,
@@ -140,33 +115,46 @@ class JobFileTest {
         assertThat(bodies(read(given, saved))).containsExactly("{\"name\":\"Привет\",\"2026\":\"7\"}");
     }
 
-    @Test
-    void theHeaderOfRowsIsShownAndCanBeAbsent() throws IOException {
-        String rows = "f81d4fae,acme\nc0ffee00,zeta\n";
-        var without = new JobFile(
+    private static JobFile rows(String groupFrom, Integer headerLine) {
+        return new JobFile(
                 "f",
                 true,
-                Optional.of("column2"),
+                Optional.ofNullable(groupFrom),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(JobFile.NO_HEADER),
+                Optional.ofNullable(headerLine),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
+    }
 
-        read(ROWS, rows);
+    @ParameterizedTest
+    @ValueSource(strings = {"ann,gold/bob,silver/cy,gold", "f81d4fae/c0ffee00/deadbeef", "ann,/bob,silver/cy,gold"})
+    void noRowIsTakenForAHeaderByItsShape(String lines) throws IOException {
+        String text = lines.replace('/', '\n');
 
-        assertThat(remarks).singleElement().asString().contains("'f81d4fae, acme'", "--no-header");
-        assertThat(bodies(read(without, rows)))
-                .hasSize(2)
-                .startsWith("{\"column1\":\"f81d4fae\",\"column2\":\"acme\"}");
+        assertThatThrownBy(() -> read(ROWS, text))
+                .hasMessageContainingAll("f, line 1: '" + text.substring(0, 3), "--header-line 1", "--no-header");
+        assertThat(bodies(read(rows(null, JobFile.NO_HEADER), text)))
+                .hasSize(3)
+                .allMatch(body -> body.startsWith("{\"column1\":"));
+    }
+
+    @Test
+    void theColumnOfTheGroupMarksTheHeader() throws IOException {
+        assertThat(bodies(read(TENANTS, "Orders,of today\nid,tenant\n1,acme\n")))
+                .containsExactly("{\"id\":\"1\",\"tenant\":\"acme\"}");
+        assertThat(remarks).singleElement().asString().contains("line 2 is the header");
+        assertThat(read(rows("column2", JobFile.NO_HEADER), "1,acme\n2,zeta\n"))
+                .extracting(job -> job.options().group().orElseThrow())
+                .containsExactly(Label.of("acme"), Label.of("zeta"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\t", "|"})
     void quotesThatMaySwallowRowsNeedAnOption(String separator) throws IOException {
         String text = "group~item\na~\"Stop, she said\nb~second\nc~that was all.\"\nd~fourth\n".replace("~", separator);
-        for (JobFile file : List.of(RECORDS, ROWS)) {
+        for (JobFile file : List.of(RECORDS, BELOW_HEADER)) {
             assertThatThrownBy(() -> read(file, text))
                     .hasMessageContainingAll("f, line 2: the quotes in column 2", "--quotes on", "--quotes off");
         }
@@ -212,13 +200,14 @@ class JobFileTest {
     @ParameterizedTest
     @MethodSource("decoratedTables")
     void aRowThatAToolAddsNeedsAnOption(String text, String message) throws IOException {
-        for (JobFile file : List.of(RECORDS, ROWS)) {
+        JobFile rows = rows(null, text.startsWith("+") || text.startsWith("┌") ? 2 : 1);
+        for (JobFile file : List.of(RECORDS, rows)) {
             assertThatThrownBy(() -> read(file, text))
                     .hasMessageStartingWith("f, line " + message)
                     .hasMessageContainingAll("--odd-rows skip", "--odd-rows keep");
         }
         assertThat(bodies(read(with(RECORDS, null, OddRows.SKIP), text))).containsExactly("17", "8");
-        assertThat(bodies(read(with(ROWS, null, OddRows.SKIP), text)))
+        assertThat(bodies(read(with(rows, null, OddRows.SKIP), text)))
                 .hasSize(2)
                 .first()
                 .asString()
@@ -260,15 +249,16 @@ class JobFileTest {
 
     @Test
     void columnsThatOnlySpacesSeparateAreRefused() {
-        assertThatThrownBy(() -> read(with(ROWS, null, OddRows.SKIP), "id name\n-- ----\n 1 Ann\n"))
+        assertThatThrownBy(() -> read(with(BELOW_HEADER, null, OddRows.SKIP), "id name\n-- ----\n 1 Ann\n"))
                 .hasMessageContaining("save the table as CSV");
     }
 
     @Test
     void theFilesOfPowerShellAndPandasAreRead() throws IOException {
-        assertThat(bodies(read(ROWS, "#TYPE System.Object\r\n\"Id\"\r\n\"17\"\r\n")))
-                .containsExactly("{\"Id\":\"17\"}");
-        assertThat(bodies(read(ROWS, ",name\n0,ann\n1,ben\n")))
+        String objects = "#TYPE System.Object\r\n\"Id\"\r\n\"17\"\r\n";
+        assertThatThrownBy(() -> read(ROWS, objects)).hasMessageContaining("--header-line 2");
+        assertThat(bodies(read(rows(null, 2), objects))).containsExactly("{\"Id\":\"17\"}");
+        assertThat(bodies(read(BELOW_HEADER, ",name\n0,ann\n1,ben\n")))
                 .containsExactly("{\"column1\":\"0\",\"name\":\"ann\"}", "{\"column1\":\"1\",\"name\":\"ben\"}");
     }
 
@@ -279,7 +269,7 @@ class JobFileTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
+                file.headerLine(),
                 Optional.ofNullable(quotes),
                 Optional.empty(),
                 Optional.ofNullable(oddRows));
@@ -300,7 +290,7 @@ class JobFileTest {
     @Test
     void aSingleColumnKeepsItsCommas() throws IOException {
         assertThat(bodies(read(RECORDS, "\uFEFFitem\na,b\nc,d\n"))).containsExactly("a,b", "c,d");
-        assertThat(read(ROWS, "name\nSmith, Ann\nBen\n")).hasSize(2);
+        assertThat(read(BELOW_HEADER, "name\nSmith, Ann\nBen\n")).hasSize(2);
     }
 
     @ParameterizedTest
@@ -370,9 +360,8 @@ class JobFileTest {
                 arguments(RECORDS, "{\"itemBase64\":\"a!\"}", "1, column 15: itemBase64: 'a!' is not Base64"),
                 arguments(RECORDS, "item;delay\na;1.500", "2, column 2: '1.500' may have thousands or a fraction"),
                 arguments(ROWS, "// today\n{\"a\":1}", "1, column 2: not valid JSON"),
-                arguments(ROWS, "ann,7\nben,8\n", "1, column 2: '7' looks like a value"),
-                arguments(ROWS, "a,b\nc,d,e\nf,g,h\n", "2, column 3: the header in line 1 has no name"),
-                arguments(ROWS, "a,a\n1,2", "1, column 2: two columns"),
+                arguments(BELOW_HEADER, "a,b\nc,d,e\nf,g,h\n", "2, column 3: the header in line 1 has no name"),
+                arguments(BELOW_HEADER, "a,a\n1,2", "1, column 2: two columns"),
                 arguments(ROWS, "{\n\"a\": 1\n}", "1, column 2: not valid JSON"),
                 arguments(ROWS, "[{\"a\":1},{\"a\":2}]", "1, column 1: the whole file is one array"),
                 arguments(TENANTS, "a,b\n1,2", "1: there is no column 'Tenant'"),
@@ -391,7 +380,7 @@ class JobFileTest {
     @ValueSource(
             strings = {"{\"item\":\"a\"}\n{\"item\":\"", "{\"item\":\"a\"}\n{\"id\":\"", "item\n", "item,group\n\""})
     void anEndlessRecordIsRefused(String start) {
-        for (JobFile file : List.of(RECORDS, ROWS)) {
+        for (JobFile file : List.of(RECORDS, start.startsWith("{") ? ROWS : BELOW_HEADER)) {
             InputStream endless = new InputStream() {
                 @Override
                 public int read() {

@@ -34,7 +34,10 @@ final class FileOptions {
             description = "Separator of CSV cells, or 'tab' (default: comma, semicolon, tab or |, as detected).")
     private @Nullable String separator;
 
-    @Option(names = "--header-line", paramLabel = "N", description = "Line of the CSV header (default: detected).")
+    @Option(
+            names = "--header-line",
+            paramLabel = "N",
+            description = "Line of the CSV header (default: the first with the name item, or that of --group-from).")
     private @Nullable Integer headerLine;
 
     @Option(

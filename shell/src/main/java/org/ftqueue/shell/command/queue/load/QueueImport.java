@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Push the records of a JSON Lines or CSV file, in order. Prints how many items were added.",
+            "Push the records of a JSON Lines or CSV file, in order. Prints how many jobs were added.",
             "A record has item or itemBase64, and may have group, attributes, dueAt or delay, ttl and unique.",
             "The whole file is checked before the first push.",
             "With --key, the command can be repeated for 7 days after its first run, and stores each record once.",
@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "  ftq queue import jobs backlog.jsonl --key move-1",
             "  ftq queue import jobs corrected.jsonl --retry",
             "  ftq queue import jobs jobs.csv --dry-run",
+            "  ftq queue import mail customers.csv --rows --header-line 1",
             "  ftq queue import mail customers.csv --rows --group-from tenant"
         })
 public final class QueueImport extends ShellCommand implements DashedWords {
@@ -49,7 +50,7 @@ public final class QueueImport extends ShellCommand implements DashedWords {
             description = "Name of this import, which makes it safe to repeat. A changed file is refused.")
     private @Nullable String key;
 
-    @Option(names = "--dry-run", description = "Check the file, show its first item, and push nothing.")
+    @Option(names = "--dry-run", description = "Check the file, show its first job, and push nothing.")
     private boolean dryRun;
 
     @Option(
