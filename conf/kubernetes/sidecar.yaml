@@ -16,7 +16,7 @@ spec:
     metadata:
       labels: {app: shop-jobs}
     spec:
-      # Longer than --grace, which covers --limit and the 30 seconds after it.
+      # Longer than --grace, which covers --timeout and the 30 seconds after it.
       terminationGracePeriodSeconds: 110
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -34,7 +34,7 @@ spec:
         - name: worker
           image: ftqueue:0.10.0
           # Keep --parallel below PHP-FPM's pm.max_children, or puma's threads.
-          command: [tini, --, bash, -c, 'exec ftq work pages --url http://127.0.0.1:3000/jobs --parallel 4 --limit 1m --grace 95s']
+          command: [tini, --, bash, -c, 'exec ftq work pages --url http://127.0.0.1:3000/jobs --parallel 4 --timeout 1m --grace 95s']
           env:
             - {name: FTQ_CONNECT, value: 'ftqueue-client:7201'}
             - {name: FTQ_CERTIFICATE, value: /etc/ftqueue/certs/worker.pem}

@@ -162,7 +162,7 @@ class WorkerTest(WithProject):
             for item, seconds in ((slow, 500), (later, 7200)):
                 self.assertAlmostEqual(item.due_at - item.failure.at, timedelta(seconds=seconds), delta=timedelta(seconds=60))
             self.assertEqual(self.client.details(self.queue).outcomes.acknowledged, 1)
-            self.assertIn(f"ftq queue set {self.queue} --max-deliveries 50", log)
+            self.assertIn(f"ftq queue set {self.queue} --max-attempts 50", log)
             self.assertEqual("only sets item.interrupted" in log, not mode)
 
     def test_exits_and_cancellations_do_not_end_the_worker_and_a_task_group_hides_nothing(self):

@@ -112,7 +112,7 @@ class TaskWorker:
             wanted, name = max((each.limits.max_deliveries or 0, each.name) for each in tasks if each.queue == queue)
             with suppress(RejectedError):  # The right `read` is optional.
                 if 0 < (allowed := self.cluster.client.details(queue).settings.max_deliveries) < wanted:
-                    remedy = f"ftq queue set {queue} --max-deliveries {wanted}"
+                    remedy = f"ftq queue set {queue} --max-attempts {wanted}"
                     log.warning("task %s gets only the %d deliveries that its queue allows; run: %s", name, allowed, remedy)
 
 

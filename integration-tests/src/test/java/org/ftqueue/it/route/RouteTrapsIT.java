@@ -335,7 +335,7 @@ class RouteTrapsIT extends RouteFixture {
         ItemId id = push("a");
         start(OPTIONS.withLimit(Duration.ofMillis(1)), client);
 
-        awaitTold("no answer within --limit 1ms");
+        awaitTold("no answer within --timeout 1ms");
         late.complete(TestRoute.DONE);
 
         assertEndsAs(id, ItemState.DONE);

@@ -74,7 +74,7 @@ class SingleSettingsIT {
         assertThat(warning("queue set left --dead-letters second"))
                 .contains("(1) stay in queue 'first'", "ftq queue items first");
         assertThat(warning("queue set left --dead-letters none"))
-                .contains("would name a queue 'none'", "--max-deliveries none");
+                .contains("would name a queue 'none'", "--max-attempts none");
         assertThat(done("queue list left -o json")).contains("\"deadLetters\":\"second\"");
         done("queue create none");
         done("queue set left --dead-letters none");

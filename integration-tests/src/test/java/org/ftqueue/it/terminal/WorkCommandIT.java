@@ -356,9 +356,9 @@ class WorkCommandIT {
         ftq.run("queue", "push", "tasks", "a");
         assertThat(work("", "sleep 1000 & echo forked")).isEqualTo(new Ended(0, "forked\n", ""));
         ftq.run("queue", "push", "tasks", "b");
-        Ended hung = work("--limit 500ms", "trap '' TERM INT; sleep 1000; sleep 1000");
+        Ended hung = work("--timeout 500ms", "trap '' TERM INT; sleep 1000; sleep 1000");
         assertThat(hung.code()).isEqualTo(1);
-        assertThat(hung.err()).contains("-1 runs longer than --limit allows", "-1 failed");
+        assertThat(hung.err()).contains("-1 runs longer than --timeout allows", "-1 failed");
         ftq.run("queue", "push", "tasks", "c");
         assertThat(work("--to outcomes --count 1", "yes").err()).contains(" failed: it printed more than");
     }

@@ -117,7 +117,7 @@ public record PushOptions(
                 delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, Optional.of(name), unique, replace, batch);
     }
 
-    /** Returns these options for one item that is not stored while another with this key waits for its first delivery. */
+    /** Returns these options for one item that is not stored while another with this key waits for its first attempt. */
     public PushOptions uniqueBy(Label name) {
         return new PushOptions(
                 delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, Optional.of(name), replace, batch);

@@ -48,7 +48,7 @@ public record ScheduleDefinition(String name, Timetable timetable, Label queue, 
         this(name, timetable, queue, item, PushOptions.NONE);
     }
 
-    /** Returns it with the unique key {@code schedule:NAME}: a run is skipped while the previous one waits for its first delivery. */
+    /** Returns it with the unique key {@code schedule:NAME}: a run is skipped while the previous one waits for its first attempt. */
     public ScheduleDefinition unique() {
         return new ScheduleDefinition(name, timetable, queue, item, options.uniqueBy(Label.of("schedule:" + name)));
     }

@@ -20,7 +20,7 @@ public record FtqSchedule(String name, Timetable timetable, String queue, Object
         this(name, timetable, queue, body, PushOptions.NONE);
     }
 
-    /** Returns it with a unique key: a run is skipped while the previous one waits for its first delivery. */
+    /** Returns it with a unique key: a run is skipped while the previous one waits for its first attempt. */
     public FtqSchedule unique() {
         return new FtqSchedule(
                 name, timetable, queue, body, definition(new byte[0]).unique().options());

@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
         name = "console",
         description = {
             "Print the address of each node's web console.",
-            "If you can read a node's data directory, its address includes the token that shows items.",
+            "If you can read a node's data directory, its address includes the token that shows jobs.",
             "Keep such an address secret. It is valid until the node restarts.",
             "While access control is on, the console asks for an access key instead."
         },

@@ -70,7 +70,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  ftq queue create jobs",
             "  ftq queue push jobs hello 'two words'",
             "  ftq queue pop jobs --wait 10s",
-            "  ftq work jobs -- ./job.sh       run a program for each item, with retries",
+            "  ftq work jobs -- ./job.sh       run a program for each job, with retries",
             "  ftq -e 'queue push jobs again; queue size jobs'",
             "",
             "In the shell: Tab completes commands, labels and nodes. Ctrl-C cancels a",

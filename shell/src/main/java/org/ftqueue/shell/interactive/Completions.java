@@ -9,6 +9,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.Trait;
+import org.ftqueue.shell.invocation.OptionNames;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -153,7 +154,7 @@ final class Completions {
         }
         return command.options().stream()
                 .filter(option -> !option.hidden())
-                .map(option -> new Suggestion(option.longestName(), first(option.description())));
+                .map(option -> new Suggestion(OptionNames.usual(option), first(option.description())));
     }
 
     private static Optional<PositionalParamSpec> positional(CommandSpec command, Place place) {

@@ -18,7 +18,7 @@ record LiveWords(Supplier<ClusterSnapshot> glance) {
     Stream<Suggestion> valuesOf(ArgSpec argument, String word) {
         return switch (argument.paramLabel()) {
             case "LABEL",
-                    "LABEL ITEM",
+                    "LABEL JOB",
                     "LABEL LEASE",
                     "LABEL LEASE NAME VALUE",
                     "LABEL LEASE DONE [TOTAL]",

@@ -3,6 +3,7 @@ package org.ftqueue.shell.invocation;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /** What the library that parses options says of a mistake, in words that mean something to the one who made it. */
@@ -25,6 +26,9 @@ final class ParserWords {
         String message = thrown.getMessage().lines().findFirst().orElse("");
         for (Map.Entry<Pattern, String> shorter : SHORTER.entrySet()) {
             message = shorter.getKey().matcher(message).replaceFirst(shorter.getValue());
+        }
+        if (thrown.getArgSpec() instanceof OptionSpec option) {
+            message = message.replace(option.longestName(), OptionNames.usual(option));
         }
         String command = thrown.getCommandLine().getCommandName();
         // Only the classic operations have a word of this name.

@@ -56,7 +56,7 @@ record SplitValue(OptionSpec option, String value, String next) {
         if (!unit || !ENDS_IN_BARE_NUMBER.matcher(value).matches()) {
             return Optional.empty();
         }
-        String name = option.longestName();
+        String name = OptionNames.usual(option);
         String line = "a space separates %1$s %2$s from '%3$s'; write %1$s %2$s%3$s or %1$s '%2$s %3$s'"
                 .formatted(name, value, next);
         return Optional.of(
@@ -66,7 +66,7 @@ record SplitValue(OptionSpec option, String value, String next) {
     }
 
     private Optional<String> furtherValue() {
-        String name = option.longestName();
+        String name = OptionNames.usual(option);
         String line = "'" + Fitting.cut(next, 40) + "' would be an argument, not a part of " + name + "; ";
         if (option.paramLabel().equals("NAME=VALUE") && ASSIGNMENT.matcher(next).matches()) {
             return Optional.of(line + "repeat " + name + " for each value, or put arguments after --");

@@ -3,7 +3,7 @@ package org.ftqueue.shell.invocation;
 import java.util.List;
 import java.util.Optional;
 
-/** The names that other queues and tools have for our options. Spelling alone would take {@code --max-attempts} for {@code --max-items}. */
+/** The names that other queues and tools have for our options. Spelling alone would take {@code --max-retries} for {@code --max-items}. */
 final class UsualOptions {
     /**
      * @param ours the first of these that a command has is meant
@@ -24,12 +24,12 @@ final class UsualOptions {
                             "--max-attempts",
                             "--tries",
                             "--max-deliveries"),
-                    List.of("--max-deliveries"),
-                    "the queue limits the attempts: 'ftq queue set LABEL --max-deliveries N'"),
+                    List.of("--max-attempts"),
+                    "the queue limits the attempts: 'ftq queue set LABEL --max-attempts N'"),
             new Meaning(
                     List.of("--timeout", "--time-limit", "--job-timeout"),
-                    List.of("--limit", "--wait"),
-                    "'--deadline' limits a request, and 'ftq work --limit' a job"),
+                    List.of("--timeout", "--wait"),
+                    "'--deadline' limits a request, and 'ftq work --timeout' a job"),
             new Meaning(
                     List.of("--retry-delay", "--retry-backoff"),
                     List.of("--backoff", "--delay"),
@@ -85,7 +85,7 @@ final class UsualOptions {
                             "--message-body",
                             "--payload"),
                     List.of(),
-                    "the queue and its items are arguments, as in 'ftq queue push LABEL ITEM'"));
+                    "the queue and its jobs are arguments, as in 'ftq queue push LABEL JOB'"));
 
     private UsualOptions() {}
 

@@ -56,7 +56,7 @@ class BadInputTest {
             2 | write --rate none; to stop deliveries, use 'ftq queue pause' | queue set q --rate 0
             2 | write --max-leased none; to stop deliveries, use 'ftq group pause' | group set q ann --max-leased 0
             2 | write --group-rate none; to stop deliveries, use 'ftq group pause' | queue set q --group-rate=0
-            2 | for no retries, write --max-deliveries 1 | queue set q --max-deliveries 0
+            2 | for no retries, write --max-attempts 1 | queue set q --max-attempts 0
             2 | --max-bytes 0 would mean no limit | queue set q --max-bytes 0MB
             2 | --max-items 0 would mean no limit | --check -e 'queue set q --max-items 0'
             2 | that would be a group named '-' | group set q - --rate 1/s
@@ -73,8 +73,8 @@ class BadInputTest {
             2 | such as 100/s | queue set q --rate 100
             2 | such as 100/s | queue set q --rate 5/2d
             2 | to deliver nothing, pause the queue | queue set q --rate 0/s
-            2 | --max-deliveries is a number from 1 to 2147483647, or none | queue set q --max-deliveries -1
-            2 | --max-deliveries is a number from 1 to 2147483647, or none | queue set q --max-deliveries 2147483648
+            2 | --max-attempts is a number from 1 to 2147483647, or none | queue set q --max-deliveries -1
+            2 | --max-attempts is a number from 1 to 2147483647, or none | queue set q --max-attempts 2147483648
             2 | --count: '1,5' is not an int | queue pop q --count 1,5
             2 | not 10001 | queue pop q --count 10,001
             2 | write --delay 1,440min or | queue push q --delay 1,440 min
@@ -91,8 +91,8 @@ class BadInputTest {
             2 | at most 366 days | queue set q --keep-done 367d
             2 | --replace goes with --unique KEY | queue push q x --replace
             2 | --same-batch goes with --to | work q --same-batch -- cat
-            2 | --then LABEL ITEM | batch open b
-            2 | --then LABEL ITEM | batch open b --then q x --then r y
+            2 | --then LABEL JOB | batch open b
+            2 | --then LABEL JOB | batch open b --then q x --then r y
             2 | --then | batch open b --then q
             2 | 1 ms to 366 days | batch open b --then q x --within 0
             2 | cannot be its own parent | batch open b --then q x --batch b

@@ -142,9 +142,11 @@ class HelpTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     work jobs --concurrency 4 -- cat | did you mean '--parallel'?
-    work jobs --timeout=4s -- cat    | did you mean '--limit'?
-    work jobs --retries 4 -- cat     | ftq queue set LABEL --max-deliveries N
-    queue set jobs --max-attempts 3  | did you mean '--max-deliveries'?
+    work jobs --time-limit=4s -- cat | did you mean '--timeout'?
+    work jobs --retries 4 -- cat     | ftq queue set LABEL --max-attempts N
+    queue set jobs --max-retries 3   | did you mean '--max-attempts'?
+    queue set jobs --max-attempts x  | ftq: --max-attempts:
+    queue set jobs --max-attempts 3 --max-deliveries 4 | only once
     queue set jobs --concurrency 3   | did you mean '--max-leased'?
     queue pop jobs --timeout 3s      | did you mean '--wait'?
     status --timeout 3s              | limits a request

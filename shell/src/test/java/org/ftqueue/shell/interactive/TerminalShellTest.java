@@ -195,7 +195,7 @@ class TerminalShellTest {
         type("queue pu\t\t\r\r");
         assertThat(ran.take()).containsExactly("queue", "purge");
         assertThat(screen.toString(StandardCharsets.UTF_8))
-                .contains("Add items at the tail")
+                .contains("Add jobs at the tail")
                 .doesNotContainPattern("\033\\[([0-9;]*;)?(3|4|9|10)[0-8][0-9;]*m");
     }
 

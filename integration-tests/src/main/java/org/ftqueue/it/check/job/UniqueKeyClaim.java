@@ -6,7 +6,7 @@ import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkEvent;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 
-/** A push is merged exactly while a job with its key waits for its first delivery. Such pushes are in no transaction, and ask for ids. */
+/** A push is merged exactly while a job with its key waits for its first attempt. Such pushes are in no transaction, and ask for ids. */
 final class UniqueKeyClaim extends Claim {
     private static final String MERGED = "pushes whose key was taken";
     private static final String REPLACED = "replaced bodies";

@@ -30,9 +30,9 @@ import picocli.CommandLine.Command;
         footer = {
             "",
             "Rights on queues, granted by label pattern:",
-            "  read     count items and read them without removing them",
-            "  push     add items",
-            "  take     pop, lease and count items",
+            "  read     count jobs and read them without removing them",
+            "  push     add jobs",
+            "  take     pop, lease and count jobs",
             "  declare  create queues, schedules and batches; change settings that remove no job",
             "  manage   declare; also pause, purge and destroy queues, and delete jobs",
             "For the whole cluster:",

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "batch",
         description = {
-            "Push a follow-up item when all items of a batch are done.",
+            "Push a follow-up job when all jobs of a batch are done.",
             "The cluster pushes it once, with the attributes batch, done and failed, even when nodes fail."
         },
         footer = {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "open",
-        customSynopsis = "ftq batch open [OPTIONS] BATCH --then LABEL ITEM",
+        customSynopsis = "ftq batch open [OPTIONS] BATCH --then LABEL JOB",
         description = {
             "Open a batch, and name its follow-up.",
             "Add members with 'ftq queue push --batch', in any queues, and then close the batch.",
@@ -41,9 +41,9 @@ final class BatchOpen extends ShellCommand {
     @Option(
             names = "--then",
             arity = "2",
-            paramLabel = "LABEL ITEM",
+            paramLabel = "LABEL JOB",
             hideParamSyntax = true,
-            description = "The follow-up: its queue, which must exist, and its item of at most 16 KiB.")
+            description = "The follow-up: its queue, which must exist, and its job of at most 16 KiB.")
     private List<String> then = List.of();
 
     @Option(
@@ -71,7 +71,7 @@ final class BatchOpen extends ShellCommand {
     protected ExitCode run(Invocation shell) {
         Label name = argument.name();
         if (then.size() != 2) {
-            throw Failure.usage("a batch has one follow-up; name it with --then LABEL ITEM");
+            throw Failure.usage("a batch has one follow-up; name it with --then LABEL JOB");
         }
         BatchDefinition batch = Invocation.checked(() -> new BatchDefinition(
                 name,

@@ -28,9 +28,9 @@ import picocli.CommandLine.Parameters;
         name = "list",
         description = {
             "List the groups of a fair queue, the largest first, and the limit that holds each back.",
-            "'held by' is paused, maxLeased or rate. Otherwise ready items wait only for their turn, for a worker",
-            "or for a limit of the whole queue. The items without a group are one row without a name.",
-            "A paused group, or one with overrides, is listed also while it has no items.",
+            "'held by' is paused, maxLeased or rate. Otherwise ready jobs wait only for their turn, for a worker",
+            "or for a limit of the whole queue. The jobs without a group are one row without a name.",
+            "A paused group, or one with overrides, is listed also while it has no jobs.",
             "Plain output has five columns, separated by tabs: group, ready, leased, priority, heldBy."
         },
         footer = {

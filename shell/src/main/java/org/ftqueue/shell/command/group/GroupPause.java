@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
         name = "pause",
         description = {
             "Stop the deliveries of one group of a fair queue, until 'ftq group resume'.",
-            "The group still accepts pushes, and workers finish the items that they hold. Other groups go on.",
+            "The group still accepts pushes, and workers finish the jobs that they hold. Other groups go on.",
             "Delays and times to live keep running."
         },
         footer = {"", "Examples:", "  ftq group pause imports acme", "  ftq group pause imports acme -o json"})

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         description = {
             "Override the limits or the priority of one group of a fair queue.",
             "The change applies at once, also to the group's backlog. Its other overrides stay.",
-            "The group need not have items. Up to 10,000 groups of a queue can have overrides."
+            "The group need not have jobs. Up to 10,000 groups of a queue can have overrides."
         },
         footer = {
             "",

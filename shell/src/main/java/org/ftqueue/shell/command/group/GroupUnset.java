@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
         name = "unset",
         description = {
             "Remove all overrides of one group of a fair queue.",
-            "The group then has the queue's limits for groups, and priority 3. Its items and a pause stay."
+            "The group then has the queue's limits for groups, and priority 3. Its jobs and a pause stay."
         },
         footer = {"", "Examples:", "  ftq group unset imports acme", "  ftq group unset imports acme -o json"})
 final class GroupUnset extends ShellCommand implements DashedWords {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code --group}, on the commands that can be limited to one group. */
 final class GroupOption {
 
-    @Option(names = "--group", paramLabel = "KEY", description = "Only the items of exactly this group or tenant.")
+    @Option(names = "--group", paramLabel = "KEY", description = "Only the jobs of exactly this group or tenant.")
     private @Nullable String key;
 
     /** Returns the group, if one is given. An empty key is an error, so that an unset variable never means the whole queue. */

@@ -26,7 +26,7 @@ final class ItemArguments {
             arity = "0..*",
             paramLabel = "LABEL ID",
             description =
-                    "The queue, and ids as 'ftq queue items' prints them, or SQS MessageIds. With --id, all arguments are item ids.")
+                    "The queue, and ids as 'ftq queue items' prints them, or SQS MessageIds. With --id, all arguments are job ids.")
     private List<String> words = List.of();
 
     @Option(names = "--id", paramLabel = "N", description = "Id of the queue, instead of its label.")

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
         name = "ack",
         customSynopsis = {"ftq queue ack [OPTIONS] LABEL LEASE…", "       ftq queue ack [OPTIONS] --id N LEASE…"},
         description = {
-            "Acknowledge leased items as done, which removes them from the queue.",
-            "A lease can be used once. An expired lease stays valid until the item is redelivered.",
-            "Exit code 1 if a lease was lost; the other items are still acknowledged.",
-            "If there is no space for a result, the item is acknowledged with a warning."
+            "Acknowledge leased jobs as done, which removes them from the queue.",
+            "A lease can be used once. An expired lease stays valid until the job is redelivered.",
+            "Exit code 1 if a lease was lost; the other jobs are still acknowledged.",
+            "If there is no space for a result, the job is acknowledged with a warning."
         },
         footer = {
             "",

@@ -19,11 +19,11 @@ import picocli.CommandLine.Mixin;
         name = "cancel",
         customSynopsis = {"ftq queue cancel [OPTIONS] LABEL ID…", "       ftq queue cancel [OPTIONS] --id N ID…"},
         description = {
-            "Cancel ready, delayed or leased items by id. Prints how many were cancelled.",
+            "Cancel ready, delayed or leased jobs by id. Prints how many were cancelled.",
             "A running job is interrupted at its next checkpoint, progress report or lease extension.",
-            "A cancelled item is no dead letter, and cannot be retried. Its batch counts it as failed.",
+            "A cancelled job is no dead letter, and cannot be retried. Its batch counts it as failed.",
             "With 'ftq queue set --keep-done', 'ftq queue status' shows it as cancelled.",
-            "Exit code 1 if an id is not found, as when the job is done; the other items are still cancelled."
+            "Exit code 1 if an id is not found, as when the job is done; the other jobs are still cancelled."
         },
         footer = {
             "",

@@ -32,10 +32,10 @@ import picocli.CommandLine.Parameters;
             "       ftq queue checkpoint [OPTIONS] --id N LEASE NAME VALUE"
         },
         description = {
-            "Store a named JSON value with a leased item, so that its next delivery can resume there.",
+            "Store a named JSON value with a leased job, so that its next attempt can resume there.",
             "It replaces an earlier value of that name, and does not extend the lease.",
-            "Exit code 1 if the lease was lost or the item was cancelled; then nothing is stored.",
-            "An item's checkpoints have at most 60 KiB. More makes it a dead letter, also with exit code 1."
+            "Exit code 1 if the lease was lost or the job was cancelled; then nothing is stored.",
+            "A job's checkpoints have at most 60 KiB. More makes it a dead letter, also with exit code 1."
         },
         footer = {
             "",
@@ -58,10 +58,9 @@ final class QueueCheckpoint extends ShellCommand implements DashedWords {
     @Option(
             names = "--push",
             arity = "2",
-            paramLabel = "LABEL ITEM",
+            paramLabel = "LABEL JOB",
             hideParamSyntax = true,
-            description =
-                    "Push an item in one transaction with the checkpoint: both are stored, or neither. Repeatable.")
+            description = "Push a job in one transaction with the checkpoint: both are stored, or neither. Repeatable.")
     private List<String> pushes = List.of();
 
     @Override

@@ -153,7 +153,7 @@ public final class QueueCommands extends CommandGroup {
 
     @Command(
             name = "top",
-            description = "Print the head of a queue without removing it (peek); exit code 3 if no item is ready.",
+            description = "Print the head of a queue without removing it (peek); exit code 3 if no job is ready.",
             footer = {"", "Examples:", "  ftq queue top jobs", "  ftq queue top jobs --stale"})
     static final class Top extends ReadingCommand implements DashedWords {
         @Mixin
@@ -174,7 +174,7 @@ public final class QueueCommands extends CommandGroup {
 
     @Command(
             name = "size",
-            description = "Print how many items of a queue are ready. Leased and delayed items are not counted.",
+            description = "Print how many jobs of a queue are ready. Leased and delayed jobs are not counted.",
             footer = {"", "Examples:", "  ftq queue size jobs", "  ftq queue size jobs --stale"})
     static final class Size extends ReadingCommand implements DashedWords {
         @Mixin
@@ -199,7 +199,7 @@ public final class QueueCommands extends CommandGroup {
     @Command(
             name = "destroy",
             description = {
-                "Delete a queue. Prints the number of items deleted with it.",
+                "Delete a queue. Prints the number of jobs deleted with it.",
                 "Its workers exit. If any are waiting, the command needs --force."
             },
             footer = {"", "Examples:", "  ftq queue destroy jobs", "  ftq queue destroy jobs --force"})
@@ -210,7 +210,7 @@ public final class QueueCommands extends CommandGroup {
         @Option(
                 names = "--force",
                 description =
-                        "Delete the queue even if it has items, kept jobs, workers or a schedule. The schedule stays.")
+                        "Delete the queue even if it has jobs, kept jobs, workers or a schedule. The schedule stays.")
         private boolean force;
 
         @Override

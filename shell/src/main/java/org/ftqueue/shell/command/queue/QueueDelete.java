@@ -16,9 +16,9 @@ import picocli.CommandLine.Mixin;
         name = "delete",
         customSynopsis = {"ftq queue delete [OPTIONS] LABEL ID…", "       ftq queue delete [OPTIONS] --id N ID…"},
         description = {
-            "Delete items or dead letters of a queue by id. Prints how many were deleted.",
-            "A worker that holds a deleted item loses its lease. Done items stay until '--keep-done' ends.",
-            "Exit code 1 if an id is not found; the other items are still deleted."
+            "Delete jobs or dead letters of a queue by id. Prints how many were deleted.",
+            "A worker that holds a deleted job loses its lease. Done jobs stay until '--keep-done' ends.",
+            "Exit code 1 if an id is not found; the other jobs are still deleted."
         },
         footer = {
             "",
@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
             "  ftq queue delete jobs 3-1042",
             "  ftq queue items jobs --state dead --match spam | cut -f1 | xargs ftq queue delete jobs",
             "",
-            "For all items of one tenant, use 'ftq queue purge --group': --match also finds those of others."
+            "For all jobs of one tenant, use 'ftq queue purge --group': --match also finds those of others."
         })
 final class QueueDelete extends ShellCommand implements DashedWords, Trait.Removes {
     @Mixin

@@ -28,9 +28,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         description = {
-            "Print the items of a queue as JSON Lines, for 'ftq queue import'. Changes nothing.",
+            "Print the jobs of a queue as JSON Lines, for 'ftq queue import'. Changes nothing.",
             "Each line has a body with its group, attributes and due time, in the order of arrival.",
-            "Without --state, it prints the ready, leased and delayed items, but no dead letters."
+            "Without --state, it prints the ready, leased and delayed jobs, but no dead letters."
         },
         footer = {
             "",
@@ -50,7 +50,7 @@ final class QueueExport extends ReadingCommand implements DashedWords {
             paramLabel = "STATE",
             converter = ListedState.Word.class,
             description =
-                    "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead, done or cancelled.")
+                    "Only jobs that are ready, leased, delayed, retrying (delayed after a failure), dead, done or cancelled.")
     private @Nullable ListedState state;
 
     @Mixin
@@ -60,7 +60,7 @@ final class QueueExport extends ReadingCommand implements DashedWords {
             names = "--match",
             paramLabel = "TEXT",
             description =
-                    "Only items with this text in their body, attributes, group, failure or holder; case-sensitive.")
+                    "Only jobs with this text in their body, attributes, group, failure or holder; case-sensitive.")
     private String match = "";
 
     @Override

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "extend",
         customSynopsis = {"ftq queue extend [OPTIONS] LABEL LEASE…", "       ftq queue extend [OPTIONS] --id N LEASE…"},
-        description = "Extend the leases of items, to get more time to process them.",
+        description = "Extend the leases of jobs, to get more time to process them.",
         footer = {"", "Examples:", "  ftq queue extend jobs 3-1042-1", "  ftq queue extend jobs 3-1042-1 --lease 10m"})
 final class QueueExtend extends LeaseCommand {
     @Option(

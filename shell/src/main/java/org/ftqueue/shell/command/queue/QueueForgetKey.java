@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         },
         description = {
             "Forget a deduplication key, so that the next push with this key is stored.",
-            "The items of the earlier push stay; 'ftq queue delete' removes them."
+            "The jobs of the earlier push stay; 'ftq queue delete' removes them."
         },
         footer = {"", "Examples:", "  ftq queue forget-key jobs invoice-7"})
 final class QueueForgetKey extends ShellCommand implements DashedWords {

@@ -38,12 +38,12 @@ import picocli.CommandLine.Option;
         name = "items",
         customSynopsis = {"ftq queue items [OPTIONS] [LABEL]", "       ftq queue items [OPTIONS] LABEL ID…"},
         description = {
-            "List the items of a queue in the order of their arrival, and then its dead letters.",
-            "With ids, show everything about these items; exit code 1 if one is not found. Without a queue,",
-            "list the items of all queues. A table ends after 100 items; the other formats list all.",
+            "List the jobs of a queue in the order of their arrival, and then its dead letters.",
+            "With ids, show everything about these jobs; exit code 1 if one is not found. Without a queue,",
+            "list the jobs of all queues. A table ends after 100 jobs; the other formats list all.",
             "Plain output has seven columns, separated by tabs: id, state, queue, deliveries, holder, failure,",
             "item; with --state done, the result is the eighth. Listing changes nothing.",
-            "Done and cancelled items ('ftq queue set --keep-done') are listed only with their --state."
+            "Done and cancelled jobs ('ftq queue set --keep-done') are listed only with their --state."
         },
         footer = {
             "",
@@ -53,7 +53,7 @@ import picocli.CommandLine.Option;
             "  ftq queue items jobs --group acme      exactly one tenant",
             "  ftq queue items jobs --state retrying  what is failing now?",
             "  ftq queue items jobs 3-1042            why did it fail?",
-            "  ftq queue items --state leased         leased items and their holders, in all queues",
+            "  ftq queue items --state leased         leased jobs and their holders, in all queues",
             "  ftq queue items jobs --match order-7 -o json"
         })
 final class QueueItems extends ReadingCommand implements DashedWords {
@@ -73,20 +73,20 @@ final class QueueItems extends ReadingCommand implements DashedWords {
             paramLabel = "STATE",
             converter = ListedState.Word.class,
             description =
-                    "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead, done or cancelled.")
+                    "Only jobs that are ready, leased, delayed, retrying (delayed after a failure), dead, done or cancelled.")
     private @Nullable ListedState state;
 
     @Option(
             names = "--count",
             paramLabel = "N",
-            description = "Maximum number of items to list (default: 100 in a table, otherwise all).")
+            description = "Maximum number of jobs to list (default: 100 in a table, otherwise all).")
     private @Nullable Long count;
 
     @Option(
             names = "--match",
             paramLabel = "TEXT",
             description =
-                    "Only items with this text in their body, attributes, group, failure or holder; case-sensitive.")
+                    "Only jobs with this text in their body, attributes, group, failure or holder; case-sensitive.")
     private String match = "";
 
     @Mixin

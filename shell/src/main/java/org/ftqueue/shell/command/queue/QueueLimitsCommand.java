@@ -36,14 +36,14 @@ final class QueueLimitsCommand extends ReadingCommand {
             names = "--max-items",
             paramLabel = "N",
             converter = NumberOrNone.OfCluster.class,
-            description = "Maximum number of items per queue, or none.")
+            description = "Maximum number of jobs per queue, or none.")
     private Long maxItems;
 
     @Option(
             names = "--max-bytes",
             paramLabel = "SIZE",
             converter = NumberOrNone.BytesOfCluster.class,
-            description = "Maximum bytes of items per queue, such as 10GiB, or none.")
+            description = "Maximum bytes of jobs per queue, such as 10GiB, or none.")
     private Long maxBytes;
 
     @Override

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
         name = "list",
         description = {
             "List queues in order of their ids.",
-            "Ready items ('size' in JSON and CSV) can be taken now. Workers hold leased items, delayed items",
-            "become ready later, dead items are in the dead-letter queue.",
+            "Ready jobs ('size' in JSON and CSV) can be taken now. Workers hold leased jobs, delayed jobs",
+            "become ready later, dead jobs are in the dead-letter queue.",
             "'Waiting' counts the consumers that wait at the answering node, usually the leader.",
             "Rates are averages over the last 10 to 20 seconds.",
             "JSON and CSV have the outcomes of 'ftq queue show'; a table has failures and drops, if any.",

@@ -24,10 +24,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "move",
         description = {
-            "Move the items of one queue to the end of another, in their order. Prints how many were moved.",
-            "Moves the items that are ready when the command starts, in atomic batches of up to 10,000 items",
-            "or 1 MiB. An item is always in exactly one of the two queues.",
-            "Delayed and leased items stay, and so do those that wait for them in a group; a remark counts them.",
+            "Move the jobs of one queue to the end of another, in their order. Prints how many were moved.",
+            "Moves the jobs that are ready when the command starts, in atomic batches of up to 10,000 jobs",
+            "or 1 MiB. A job is always in exactly one of the two queues.",
+            "Delayed and leased jobs stay, and so do those that wait for them in a group; a remark counts them.",
             "--group needs a fair source queue."
         },
         footer = {
@@ -47,7 +47,7 @@ final class QueueMove extends ShellCommand implements DashedWords {
     @Option(
             names = "--count",
             paramLabel = "N",
-            description = "Maximum number of items to move, starting at the head (default: all).")
+            description = "Maximum number of jobs to move, starting at the head (default: all).")
     private Long count;
 
     @Mixin

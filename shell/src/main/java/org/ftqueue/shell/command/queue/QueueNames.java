@@ -10,7 +10,7 @@ final class QueueNames {
     @Parameters(
             arity = "0..*",
             paramLabel = "LABEL",
-            description = "Labels of the queues, in priority order: the first queue that has items is served first.")
+            description = "Labels of the queues, in priority order: the first queue that has jobs is served first.")
     private List<String> labels = List.of();
 
     @Option(names = "--id", paramLabel = "N", description = "Id of one queue, instead of labels.")

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
         name = "pause",
         description = {
             "Stop the deliveries of a queue, until 'ftq queue resume'.",
-            "The queue still accepts pushes. Workers finish the items that they hold, and then wait.",
+            "The queue still accepts pushes. Workers finish the jobs that they hold, and then wait.",
             "Delays and times to live keep running. For one tenant, use 'ftq group pause'."
         },
         footer = {"", "Examples:", "  ftq queue pause jobs"})

@@ -21,17 +21,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "pop",
         description = {
-            "Remove items from the head of a queue and print them, one per line; exit code 3 if there are none.",
-            "Delivery is at-most-once; use 'ftq queue take' to have items redelivered after a crash.",
-            "With --count, fewer items are returned if the queue has no more, or if they would exceed 1 MiB.",
-            "With several queues, pops from the first that has an item."
+            "Remove jobs from the head of a queue and print them, one per line; exit code 3 if there are none.",
+            "Delivery is at-most-once; use 'ftq queue take' to have jobs redelivered after a crash.",
+            "With --count, fewer jobs are returned if the queue has no more, or if they would exceed 1 MiB.",
+            "With several queues, pops from the first that has a job."
         },
         footer = {
             "",
             "Examples:",
             "  ftq queue pop jobs",
             "  ftq queue pop jobs --count 100",
-            "  ftq queue pop jobs --wait 30s      wait for an item that is not there yet",
+            "  ftq queue pop jobs --wait 30s      wait for a job that is not there yet",
             "  ftq queue pop urgent jobs --wait"
         })
 final class QueuePop extends ShellCommand implements DashedWords, Trait.Removes {
@@ -42,7 +42,7 @@ final class QueuePop extends ShellCommand implements DashedWords, Trait.Removes 
             names = "--count",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Maximum number of items (default: 1).")
+            description = "Maximum number of jobs (default: 1).")
     private int count;
 
     @Mixin

@@ -27,9 +27,9 @@ import picocli.CommandLine.Parameters;
             "       ftq queue progress [OPTIONS] --id N LEASE DONE [TOTAL]"
         },
         description = {
-            "Report how far a leased item is, for 'ftq queue status --wait' and the console.",
+            "Report how far a leased job is, for 'ftq queue status --wait' and the console.",
             "A cluster that is short of space drops the report, with a warning and exit code 0.",
-            "Exit code 1 if the lease was lost or the item was cancelled."
+            "Exit code 1 if the lease was lost or the job was cancelled."
         },
         footer = {
             "",

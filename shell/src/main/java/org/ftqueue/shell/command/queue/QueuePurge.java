@@ -19,8 +19,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "purge",
         description = {
-            "Delete all items of a queue, and keep the queue. Prints the number of deleted items.",
-            "With --group, it deletes the ready, delayed and leased items that one group of a fair queue has",
+            "Delete all jobs of a queue, and keep the queue. Prints the number of deleted jobs.",
+            "With --group, it deletes the ready, delayed and leased jobs that one group of a fair queue has",
             "when the command starts, in short steps. Dead letters stay."
         },
         footer = {"", "Examples:", "  ftq queue purge jobs", "  ftq queue purge imports --group acme"})

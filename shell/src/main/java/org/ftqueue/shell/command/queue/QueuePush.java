@@ -44,26 +44,26 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "push",
-        customSynopsis = {"ftq queue push [OPTIONS] LABEL ITEM…", "       ftq queue push [OPTIONS] --id N ITEM…"},
+        customSynopsis = {"ftq queue push [OPTIONS] LABEL JOB…", "       ftq queue push [OPTIONS] --id N JOB…"},
         description = {
-            "Add items at the tail of a queue. Prints nothing unless the output is a terminal.",
-            "Up to 10,000 items and 1 MiB are pushed atomically; more are pushed in several requests, in order.",
+            "Add jobs at the tail of a queue. Prints nothing unless the output is a terminal.",
+            "Up to 10,000 jobs and 1 MiB are pushed atomically; more are pushed in several requests, in order.",
             "In a sequencer group, a request has at most 59,000 bytes.",
-            "With --file, each line is an item. A byte-order mark and trailing carriage returns are removed, and",
+            "With --file, each line is a job. A byte-order mark and trailing carriage returns are removed, and",
             "the text is converted to UTF-8. Binary input, empty lines, parts of JSON and exports are refused;",
-            "--raw pushes the bytes between line feeds unchanged. Items after -- are never examined.",
-            "For CSV, or a group or due time for each item, see 'ftq queue import'.",
-            "--unique takes one item. A duplicate exits with code 0, and 'ids' has the id of the waiting item."
+            "--raw pushes the bytes between line feeds unchanged. Jobs after -- are never examined.",
+            "For CSV, or a group or due time for each job, see 'ftq queue import'.",
+            "--unique takes one job. A duplicate exits with code 0, and 'ids' has the id of the waiting job."
         },
         footer = {
             "",
             "Examples:",
             "  ftq queue push jobs hello 'two words'",
             "  ftq queue push jobs -- --looks-like-an-option",
-            "  ftq queue push jobs --file items.txt      one item per line",
+            "  ftq queue push jobs --file jobs.txt       one job per line",
             "  seq 1000 | ftq queue push jobs --file -",
             "  ftq queue push jobs --file records.bin --raw",
-            "  ftq queue push jobs --file photo.jpg --whole      the file is one item",
+            "  ftq queue push jobs --file photo.jpg --whole      the file is one job",
             "  ftq queue push jobs later --delay 10m",
             "  ftq queue push events opened paid --group account-7      one at a time, in order",
             "  ftq queue push jobs report --at 2027-01-04T09:00+01:00 --attr tenant=acme --ttl 1h",
@@ -75,8 +75,8 @@ import picocli.CommandLine.Parameters;
 final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesItems {
     @Parameters(
             arity = "0..*",
-            paramLabel = "LABEL ITEM",
-            description = "The queue, and the items to push. With --id, all arguments are items.")
+            paramLabel = "LABEL JOB",
+            description = "The queue, and the jobs to push. With --id, all arguments are jobs.")
     private List<String> words = List.of();
 
     @Option(names = "--id", paramLabel = "N", description = "Id of the queue, instead of its label.")
@@ -90,7 +90,7 @@ final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesIt
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "Read items from this file, one per line; - is standard input.")
+            description = "Read jobs from this file, one per line; - is standard input.")
     private Path file;
 
     @Option(
@@ -99,10 +99,10 @@ final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesIt
             description = "Encoding of a file without a byte-order mark, such as windows-1252 (default: utf-8).")
     private String encoding;
 
-    @Option(names = "--raw", description = "With --file: treat items as raw bytes, separated by line feeds.")
+    @Option(names = "--raw", description = "With --file: treat jobs as raw bytes, separated by line feeds.")
     private boolean raw;
 
-    @Option(names = "--whole", description = "With --file: push the whole file as one item, byte for byte.")
+    @Option(names = "--whole", description = "With --file: push the whole file as one job, byte for byte.")
     private boolean whole;
 
     @Option(names = "--skip-empty", description = "With --file: skip lines that are empty or have only white space.")
@@ -145,7 +145,7 @@ final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesIt
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
         if (id == null && words.isEmpty()) {
-            throw Failure.usage("which queue? 'ftq queue push LABEL ITEM…', or --id N instead of the label");
+            throw Failure.usage("which queue? 'ftq queue push LABEL JOB…', or --id N instead of the label");
         }
         QueueRef queue = id != null ? QueueRef.of(id) : QueueRef.of(Invocation.checked(() -> Label.of(words.get(0))));
         List<String> items = id != null ? words : words.subList(1, words.size());

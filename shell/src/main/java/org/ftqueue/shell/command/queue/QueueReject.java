@@ -11,9 +11,9 @@ import picocli.CommandLine.Option;
         name = "reject",
         customSynopsis = {"ftq queue reject [OPTIONS] LABEL LEASE…", "       ftq queue reject [OPTIONS] --id N LEASE…"},
         description = {
-            "Reject leased items as permanently failed, which moves them to the dead-letter queue.",
+            "Reject leased jobs as permanently failed, which moves them to the dead-letter queue.",
             "The dead-letter queue is LABEL.dead, unless 'ftq queue set' chose another.",
-            "'ftq queue retry' returns the items to their queue."
+            "'ftq queue retry' returns the jobs to their queue."
         },
         footer = {
             "",

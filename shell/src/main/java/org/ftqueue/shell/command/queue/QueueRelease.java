@@ -16,9 +16,9 @@ import picocli.CommandLine.Option;
         customSynopsis = {"ftq queue release [OPTIONS] LABEL LEASE…", "       ftq queue release [OPTIONS] --id N LEASE…"
         },
         description = {
-            "Return leased items to the queue for redelivery (nack).",
-            "They keep their positions in the queue. After its last allowed delivery, an item moves to the",
-            "dead-letter queue instead. 'ftq queue show' shows the delivery limit and the dead-letter queue."
+            "Return leased jobs to the queue for another attempt (nack).",
+            "They keep their positions in the queue. After its last attempt, a job moves to the",
+            "dead-letter queue instead. 'ftq queue show' shows the limit on attempts and the dead-letter queue."
         },
         footer = {
             "",
@@ -32,7 +32,7 @@ final class QueueRelease extends LeaseCommand implements Trait.Removes {
             names = "--delay",
             paramLabel = "DURATION",
             defaultValue = "0",
-            description = "Delay before redelivery, such as 500ms, 10s or 2m (default: 0).")
+            description = "Delay before the next attempt, such as 500ms, 10s or 2m (default: 0).")
     private Duration delay;
 
     @Option(
@@ -43,8 +43,8 @@ final class QueueRelease extends LeaseCommand implements Trait.Removes {
 
     @Option(
             names = "--uncounted",
-            description = "Do not count this delivery towards the delivery limit: the items were not tried. The "
-                    + "'delivery' of the next take still rises.")
+            description =
+                    "Use up no attempt: the jobs were not tried. The " + "'delivery' of the next take still rises.")
     private boolean uncounted;
 
     QueueRelease() {

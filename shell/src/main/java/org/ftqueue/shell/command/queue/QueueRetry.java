@@ -38,10 +38,10 @@ import picocli.CommandLine.Option;
         name = "retry",
         customSynopsis = {"ftq queue retry [OPTIONS] LABEL ID…", "       ftq queue retry [OPTIONS] LABEL --all"},
         description = {
-            "Return dead letters to the queue that they failed in, or make delayed items ready now.",
-            "Prints the number of retried items. A dead letter goes to the tail of its original queue, with its",
-            "delivery count reset. LABEL is the original queue or the dead-letter queue.",
-            "Exit code 1 if an id is not found; the other items are still retried."
+            "Return dead letters to the queue that they failed in, or make delayed jobs ready now.",
+            "Prints the number of retried jobs. A dead letter goes to the tail of its original queue, with its",
+            "attempts reset. LABEL is the original queue or the dead-letter queue.",
+            "Exit code 1 if an id is not found; the other jobs are still retried."
         },
         footer = {
             "",
@@ -59,7 +59,7 @@ final class QueueRetry extends ShellCommand implements DashedWords, Trait.TakesJ
 
     @Option(
             names = "--all",
-            description = "Retry all dead letters that exist when the command starts, but no delayed items.")
+            description = "Retry all dead letters that exist when the command starts, but no delayed jobs.")
     private boolean all;
 
     @Option(
@@ -70,7 +70,7 @@ final class QueueRetry extends ShellCommand implements DashedWords, Trait.TakesJ
 
     @Option(
             names = "--from-start",
-            description = "Drop the checkpoints and the progress of the retried items, so that all steps run again."
+            description = "Drop the checkpoints and the progress of the retried jobs, so that all steps run again."
                     + RetryNotes.FROM_START_HELP)
     private boolean fromStart;
 

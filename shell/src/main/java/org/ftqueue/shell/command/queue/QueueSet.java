@@ -31,16 +31,16 @@ import picocli.CommandLine.Option;
 @Command(
         name = "set",
         description = {
-            "Set a queue's delivery limit, dead-letter queue, size and rate limits, and retention of done items.",
-            "After its last delivery, an item moves to the dead-letter queue, which is created on demand.",
+            "Set a queue's attempts, dead-letter queue, size and rate limits, and retention of done jobs.",
+            "After its last attempt, a job moves to the dead-letter queue, which is created on demand.",
             "--keep-done and --fair need a Raft cluster."
         },
         footer = {
             "",
             "Examples:",
-            "  ftq queue set jobs --max-deliveries 5",
+            "  ftq queue set jobs --max-attempts 5",
             "  ftq queue set jobs --dead-letters failed",
-            "  ftq queue set jobs --max-deliveries none      retry forever",
+            "  ftq queue set jobs --max-attempts none      retry forever",
             "  ftq queue set jobs --max-items 100000 --drop-expired",
             "  ftq queue set mail --rate 100/s --max-leased 20",
             "  ftq queue set imports --fair on --group-max-leased 5      see 'ftq help group'",
@@ -121,7 +121,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 throw failure;
             }
             throw Failure.usage("--dead-letters " + deadLetters + " would name a queue '" + deadLetters
-                    + "'; to retry forever, write --max-deliveries none; for such a queue, first run 'ftq queue create "
+                    + "'; to retry forever, write --max-attempts none; for such a queue, first run 'ftq queue create "
                     + ShellWord.of(deadLetters) + "'");
         }
     }

@@ -14,11 +14,11 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "skip-lost",
         description = {
-            "Unblock a stalled queue by deleting the items of the chunk that no node has.",
+            "Unblock a stalled queue by deleting the jobs of the chunk that no node has.",
             "All members first look for the chunk again. The command is refused while one of them is down",
             "or may still have a copy.",
-            "Items of that chunk in other queues are deleted too.",
-            "Prints how many items were deleted; 0 if the queue is not stalled."
+            "Jobs of that chunk in other queues are deleted too.",
+            "Prints how many jobs were deleted; 0 if the queue is not stalled."
         },
         footer = {"", "Examples:", "  ftq queue skip-lost jobs"})
 final class QueueSkipLost extends ShellCommand implements DashedWords, Trait.Removes {

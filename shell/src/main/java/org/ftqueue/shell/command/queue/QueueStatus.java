@@ -34,13 +34,13 @@ import picocli.CommandLine.Mixin;
         name = "status",
         customSynopsis = {"ftq queue status [OPTIONS] LABEL ID", "       ftq queue status [OPTIONS] --id N ID"},
         description = {
-            "Show the state of one item, with its progress and checkpoints, or its result if it is done.",
-            "For an item that has not ended, 'queue' ('diagnosis' in JSON) says what holds its queue back,",
+            "Show the state of one job, with its progress and checkpoints, or its result if it is done.",
+            "For a job that has not ended, 'queue' ('diagnosis' in JSON) says what holds its queue back,",
             "and 'waits' how its group does.",
-            "Done and cancelled items need 'ftq queue set --keep-done'; one with a result is kept for a day.",
-            "--wait shows a progress bar on a terminal. It returns with exit code 0 when the item is done, dead",
-            "or cancelled; at the timeout it shows the item, with exit code 3.",
-            "Exit code 1 if the id was never given (NO_SUCH_ITEM), or the item is no longer kept (ITEM_GONE).",
+            "Done and cancelled jobs need 'ftq queue set --keep-done'; one with a result is kept for a day.",
+            "--wait shows a progress bar on a terminal. It returns with exit code 0 when the job is done, dead",
+            "or cancelled; at the timeout it shows the job, with exit code 3.",
+            "Exit code 1 if the id was never given (NO_SUCH_ITEM), or the job is no longer kept (ITEM_GONE).",
             "Plain output has three columns, separated by tabs: id, state, result."
         },
         footer = {

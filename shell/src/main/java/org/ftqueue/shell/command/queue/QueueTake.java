@@ -24,21 +24,21 @@ import picocli.CommandLine.Option;
 @Command(
         name = "take",
         description = {
-            "Lease items for processing, with at-least-once delivery.",
-            "A leased item stays in the queue, but no other worker gets it until the lease expires.",
-            "'ftq queue ack' removes a finished item; an item that is not acknowledged is redelivered.",
-            "Exit code 3 if no item is available.",
-            "A take gets at most one item of each group, unless the queue is fair.",
+            "Lease jobs for processing, with at-least-once delivery.",
+            "A leased job stays in the queue, but no other worker gets it until the lease expires.",
+            "'ftq queue ack' removes a finished job; a job that is not acknowledged is redelivered.",
+            "Exit code 3 if no job is available.",
+            "A take gets at most one job of each group, unless the queue is fair.",
             "Plain output has three columns, separated by tabs: lease, delivery, item.",
-            "'delivery' counts every lease of the item, also those that ended with 'release --uncounted'.",
-            "The delivery limit, 'ftq queue items' and FTQ_DELIVERY of 'ftq work' leave those out."
+            "'delivery' counts every lease of the job, also those that ended with 'release --uncounted'.",
+            "--max-attempts, 'ftq queue items' and FTQ_DELIVERY of 'ftq work' leave those out."
         },
         footer = {
             "",
             "Examples:",
             "  ftq queue take jobs",
             "  ftq queue take jobs --count 10 --lease 5m",
-            "  ftq queue take urgent jobs --wait      the first item of either, urgent ones first"
+            "  ftq queue take urgent jobs --wait      the first job of either, urgent ones first"
         })
 final class QueueTake extends ShellCommand implements DashedWords {
     @Mixin
@@ -48,7 +48,7 @@ final class QueueTake extends ShellCommand implements DashedWords {
             names = "--count",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Maximum number of items (default: 1).")
+            description = "Maximum number of jobs (default: 1).")
     private int count;
 
     @Option(

@@ -40,7 +40,8 @@ public final class RowOptions implements OptionRow.Values {
     }
 
     private static OptionSpec.Builder option(OptionRow row, OptionRow.Flag flag) {
-        OptionSpec.Builder option = OptionSpec.builder(flag.name()).description(flag.help());
+        OptionSpec.Builder option =
+                OptionSpec.builder(flag.names().toArray(String[]::new)).description(flag.help());
         return switch (row.kind()) {
             case SWITCH ->
                 takesOnOrOff(row)
@@ -114,8 +115,8 @@ public final class RowOptions implements OptionRow.Values {
     }
 
     private static String insteadOfZero(String flag, String pauseCommand) {
-        if (flag.equals("--max-deliveries")) {
-            return "for no retries, write --max-deliveries 1";
+        if (flag.equals("--max-attempts")) {
+            return "for no retries, write --max-attempts 1";
         }
         return flag.endsWith("rate") || flag.endsWith("leased")
                 ? "to stop deliveries, use '" + (flag.startsWith("--group") ? "ftq group pause" : pauseCommand) + "'"

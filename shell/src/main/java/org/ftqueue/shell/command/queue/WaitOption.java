@@ -22,7 +22,7 @@ final class WaitOption {
             fallbackValue = TEN_YEARS,
             paramLabel = "DURATION",
             preprocessor = Unlimited.class,
-            description = "How long to wait for an item, such as 10s or 2m. Without a value, wait indefinitely.")
+            description = "How long to wait for a job, such as 10s or 2m. Without a value, wait indefinitely.")
     private Duration wait;
 
     /** Without a duration the option means to wait for ever. The next word is none, but a label, if no digit begins it. */

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         description = {
-            "Add a schedule, which pushes one item to a queue at each due time.",
+            "Add a schedule, which pushes one job to a queue at each due time.",
             "After an outage it pushes once, not once for each missed time.",
             "Adding the same schedule again changes nothing."
         },
@@ -51,7 +51,7 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
     @Parameters(index = "1", paramLabel = "LABEL", description = "Label of the queue, which must exist.")
     private String label = "";
 
-    @Parameters(index = "2", paramLabel = "ITEM", description = "The item to push, of at most 16 KiB.")
+    @Parameters(index = "2", paramLabel = "JOB", description = "The job to push, of at most 16 KiB.")
     private String item = "";
 
     @Option(
@@ -76,9 +76,7 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
     @Option(names = "--replace", description = "Replace the schedule of this name, if there is one.")
     private boolean replace;
 
-    @Option(
-            names = "--unique",
-            description = "Skip a run while the item of an earlier run waits for its first delivery.")
+    @Option(names = "--unique", description = "Skip a run while the job of an earlier run waits for its first attempt.")
     private boolean unique;
 
     private final RowOptions given = new RowOptions(PushTable.rows().stream()

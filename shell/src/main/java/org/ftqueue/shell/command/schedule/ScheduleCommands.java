@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "schedule",
         description = {
-            "Push an item periodically, by a cron expression or at an interval.",
+            "Push a job periodically, by a cron expression or at an interval.",
             "The cluster pushes it once for each due time, even when nodes fail."
         },
         footer = {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Stop the pushes of a schedule, until 'ftq schedule resume'.",
             "The pause outlasts --replace, 'ftq definitions apply', and workers that declare the schedule again.",
-            "The items that it has pushed stay in their queue."
+            "The jobs that it has pushed stay in their queue."
         },
         footer = {"", "Examples:", "  ftq schedule pause report", "  ftq schedule pause cleanup -o json"})
 final class SchedulePause extends ShellCommand {

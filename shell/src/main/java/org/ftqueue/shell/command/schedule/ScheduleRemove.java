@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "remove",
-        description = {"Remove a schedule.", "The items that it has pushed stay in their queue."},
+        description = {"Remove a schedule.", "The jobs that it has pushed stay in their queue."},
         footer = {"", "Examples:", "  ftq schedule remove report", "  ftq schedule remove cleanup -o json"})
 final class ScheduleRemove extends ShellCommand implements Trait.Removes {
     @Parameters(index = "0", paramLabel = "SCHEDULE", description = "Name of the schedule.")

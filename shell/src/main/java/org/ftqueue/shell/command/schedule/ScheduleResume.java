@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "resume",
         description = {
             "Let a paused schedule push again, from its next due time.",
-            "It does not catch up; 'ftq schedule run' pushes its item now."
+            "It does not catch up; 'ftq schedule run' pushes its job now."
         },
         footer = {"", "Examples:", "  ftq schedule resume report", "  ftq schedule resume cleanup -o json"})
 final class ScheduleResume extends ShellCommand {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = {
-            "Push the item of a schedule now, with its options, even if the schedule is paused.",
+            "Push the job of a schedule now, with its options, even if the schedule is paused.",
             "Its due times and its last result stay. The attribute scheduled_for has the present time.",
             "With --unique, nothing is pushed while an earlier run waits; 'id' then names that run."
         },

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         description = {
             "Collect diagnostics for a support request in one zip file that only you can read.",
             "The file contains versions, configuration, 'ftq doctor' findings, the state of every node, queue",
-            "sizes, log tails, thread dumps and file names. It contains no items, and labels only with --labels.",
+            "sizes, log tails, thread dumps and file names. It contains no jobs, and labels only with --labels.",
             "Passwords and other secrets are redacted. The file lists any parts that could not be collected.",
             "Plain output is the path of the file."
         },

@@ -21,9 +21,9 @@ import picocli.CommandLine.Option;
         name = "top",
         description = {
             "Show a live view of a cluster's nodes and busiest queues, until q or Ctrl-C.",
-            "Keys: q quits; b s a p o l sort queues by traffic, size, oldest item, pushes, pops, label; space",
+            "Keys: q quits; b s a p o l sort queues by traffic, size, oldest job, pushes, pops, label; space",
             "pauses; arrows and page keys scroll; ? shows the keys.",
-            "Rates are averages since the previous sample. Purged items count in growth/s, but not as pops.",
+            "Rates are averages since the previous sample. Purged jobs count in growth/s, but not as pops.",
             "Wait and run time are the 95th percentiles of the last 5 to 10 minutes.",
             "Each sample reads up to 10,000 queues; the following samples read the rest.",
             "Without a terminal, each sample is printed: as a table, as one JSON object per line, or as one CSV",

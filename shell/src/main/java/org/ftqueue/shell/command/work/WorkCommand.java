@@ -48,25 +48,25 @@ import picocli.CommandLine.Spec;
             "       ftq work [OPTIONS] LABEL… --url URL"
         },
         description = {
-            "Run a program for each item of a queue, until Ctrl-C.",
-            "The item is its standard input. Exit code 0 acknowledges the item; after any other, or if this",
-            "computer dies, it comes again. After 20 deliveries it becomes a dead letter in LABEL.dead, with the",
-            "exit code and the end of standard error. A fault of the worker uses up no delivery.",
-            "Of several queues, the first that has an item is served.",
+            "Run a program for each job of a queue, until Ctrl-C.",
+            "The job is its standard input. Exit code 0 acknowledges the job; after any other, or if this",
+            "computer dies, it comes again. After 20 attempts it becomes a dead letter in LABEL.dead, with the",
+            "exit code and the end of standard error. A fault of the worker uses up no attempt.",
+            "Of several queues, the first that has a job is served.",
             "",
-            "Ctrl-C lets running programs finish; a second one or --grace ends them, and their items go back.",
-            "What a program leaves running when it ends is ended, too. A program gets FTQ_ITEM (the item's id),",
+            "Ctrl-C lets running programs finish; a second one or --grace ends them, and their jobs go back.",
+            "What a program leaves running when it ends is ended, too. A program gets FTQ_ITEM (the job's id),",
             "FTQ_DELIVERY, FTQ_QUEUE, FTQ_GROUP and FTQ_BATCH if it has them, and FTQ_ATTR_NAME per attribute.",
             "FTQ_IDEMPOTENCY_KEY recognises a job that runs again; ids repeat in a new cluster.",
-            "FTQ_DELIVERY counts from 1 and, unlike 'ftq queue take', leaves out uncounted deliveries.",
+            "FTQ_DELIVERY is the number of the attempt, from 1. Unlike 'ftq queue take', it skips uncounted runs.",
             "A long job saves its state with 'ftq queue checkpoint' and FTQ_LEASE; its next run gets it as",
-            "JSON in FTQ_CHECKPOINTS. A checkpoint restarts --limit, and after Ctrl-C it ends the program.",
+            "JSON in FTQ_CHECKPOINTS. A checkpoint restarts --timeout, and after Ctrl-C it ends the program.",
             "",
-            "With --url, each item is posted as JSON to a route of your application, with the bearer token",
-            "in FTQ_URL_SECRET. The route answers {\"outcome\":\"done\"}, or continue, retry or reject. No item is",
+            "With --url, each job is posted as JSON to a route of your application, with the bearer token",
+            "in FTQ_URL_SECRET. The route answers {\"outcome\":\"done\"}, or continue, retry or reject. No job is",
             "taken until it answers {\"probe\":true} with done. See docs/clients/http.md.",
             "",
-            "Exit code 1 if items failed until --count or --until-empty ended it, 5 if it may not take items,",
+            "Exit code 1 if jobs failed until --count or --until-empty ended it, 5 if it may not take jobs,",
             "7 if the program cannot be run, or the route does not check the secret."
         },
         footer = {
@@ -80,7 +80,7 @@ import picocli.CommandLine.Spec;
             "  ftq work dirs --to files --lines --same-batch -- ./list.sh",
             "  ftq work mail --reject-on 65 -- ./send.sh        no retry after exit code 65",
             "  ftq work jobs --until-empty -- cat               in a script",
-            "  ftq work jobs -o json -- ./job.sh | jq .outcome  a line for each item"
+            "  ftq work jobs -o json -- ./job.sh | jq .outcome  a line for each job"
         })
 public final class WorkCommand extends ShellCommand implements DashedWords, Trait.RunsProgram {
     private static final int HIGHEST_EXIT_CODE = 255;
@@ -94,7 +94,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords, Trai
     @Parameters(arity = "0..*", paramLabel = "LABEL", description = "Queues; after --, the program and its arguments.")
     private List<String> words = List.of();
 
-    @Option(names = "--url", paramLabel = "URL", description = "Post each item to this route, and run no program.")
+    @Option(names = "--url", paramLabel = "URL", description = "Post each job to this route, and run no program.")
     private String url;
 
     @Option(names = "--insecure", description = "With --url: allow plain HTTP beyond this machine.")
@@ -103,7 +103,8 @@ public final class WorkCommand extends ShellCommand implements DashedWords, Trai
     @Option(
             names = "--header",
             paramLabel = "HEADER",
-            description = "With --url: add a header, such as 'X-Forwarded-Proto: https'; repeatable.")
+            description = "With --url: add a header, such as 'X-Forwarded-Proto: https'; repeatable. "
+                    + "'Connection: keep-alive' reuses connections.")
     private List<String> headers = List.of();
 
     @Option(
@@ -119,7 +120,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords, Trai
             description = "Push what the program prints to this queue, in the same step as the acknowledgement.")
     private Label to;
 
-    @Option(names = "--lines", description = "With --to: each line is an item of its own.")
+    @Option(names = "--lines", description = "With --to: each line is a job of its own.")
     private boolean lines;
 
     @Option(
@@ -127,15 +128,15 @@ public final class WorkCommand extends ShellCommand implements DashedWords, Trai
             description = "With --to or --keep-output: use all bytes, also the line end behind a text.")
     private boolean raw;
 
-    @Option(names = "--same-batch", description = "With --to: add the output to the batch of the item, if it has one.")
+    @Option(names = "--same-batch", description = "With --to: add the output to the batch of the job, if it has one.")
     private boolean sameBatch;
 
-    @Option(names = "--same-group", description = "With --to: the output keeps the group (tenant) of the item.")
+    @Option(names = "--same-group", description = "With --to: the output keeps the group (tenant) of the job.")
     private boolean sameGroup;
 
     @Option(
             names = "--keep-output",
-            description = "Also store what the program prints as the item's result; more than 64 KiB is a failure. "
+            description = "Also store what the program prints as the job's result; more than 64 KiB is a failure. "
                     + "Kept for --keep-done, or else a day.")
     private boolean keepOutput;
 
@@ -144,17 +145,17 @@ public final class WorkCommand extends ShellCommand implements DashedWords, Trai
 
     @Option(
             names = "--until-empty",
-            description = "End when no item is ready. A rate or --max-leased of a queue does not end it.")
+            description = "End when no job is ready. A rate or --max-leased of a queue does not end it.")
     private boolean untilEmpty;
 
     @Option(
             names = "--lease",
             paramLabel = "DURATION",
-            description = "How soon others get the items of a worker that died (default: 30s).")
+            description = "How soon others get the jobs of a worker that died (default: 30s).")
     private Duration lease;
 
     @Option(
-            names = "--limit",
+            names = {"--timeout", "--limit"},
             paramLabel = "DURATION",
             description =
                     "Timeout for each run; it ends the program and all that it started (default: 1h; with --url: 5m).")
@@ -164,7 +165,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords, Trai
             names = "--grace",
             paramLabel = "DURATION",
             description =
-                    "How long programs may run on after Ctrl-C or SIGTERM. Then they are terminated, and their items "
+                    "How long programs may run on after Ctrl-C or SIGTERM. Then they are terminated, and their jobs "
                             + "go back uncounted (default: no limit).")
     private Duration grace;
 
@@ -178,7 +179,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords, Trai
             names = "--reject-on",
             paramLabel = "CODE",
             split = ",",
-            description = "Exit codes that make the item a dead letter at once, such as 65,66.")
+            description = "Exit codes that make the job a dead letter at once, such as 65,66.")
     private List<Integer> rejectOn = List.of();
 
     @Option(names = "--fair", description = "Serve several queues in turn, not by priority.")

@@ -245,7 +245,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     @Override
     public void overdue(WorkItem item) {
         if (!posts) {
-            remark(name(item) + " runs longer than --limit allows; it is terminated");
+            remark(name(item) + " runs longer than --timeout allows; it is terminated");
         }
     }
 

@@ -102,7 +102,7 @@ class CompletionScriptTest {
     @Test
     void zshIsGivenNotes() {
         assertThat(CompletionAnswer.forZsh(words, List.of("queue", "purge")))
-                .containsExactly("words", "purge:Delete all items of a queue, and keep the queue");
+                .containsExactly("words", "purge:Delete all jobs of a queue, and keep the queue");
         assertThat(CompletionAnswer.forZsh(words, List.of("queue", "size", "--id", "")))
                 .containsExactly("words", "1:jobs", "2:two words", "3:it's \"$HOME\" * `x`", "4");
         assertThat(CompletionAnswer.forZsh(words, List.of("-f", ""))).containsExactly("files");

@@ -45,8 +45,17 @@ public record OptionRow(int tag, Level level, String name, String title, Kind ki
         LABEL
     }
 
-    /** An option of the shell, such as {@code --ttl}, and its help. */
-    public record Flag(String name, String help) {}
+    /** An option of the shell, such as {@code --ttl}, and its help. The first name is the usual one. */
+    public record Flag(List<String> names, String help) {
+        public Flag(String name, String help) {
+            this(List.of(name), help);
+        }
+
+        /** Returns the name for messages. */
+        public String name() {
+            return names.get(0);
+        }
+    }
 
     /** The values that a command, a gRPC request or a command line has. Each method throws if the value is wrong. */
     public interface Values {
@@ -80,8 +89,12 @@ public record OptionRow(int tag, Level level, String name, String title, Kind ki
     }
 
     OptionRow flag(String flag, String help) {
+        return flag(List.of(flag), help);
+    }
+
+    OptionRow flag(List<String> names, String help) {
         List<Flag> more = new ArrayList<>(flags);
-        more.add(new Flag(flag, help));
+        more.add(new Flag(names, help));
         return new OptionRow(tag, level, name, title, kind, most, List.copyOf(more));
     }
 

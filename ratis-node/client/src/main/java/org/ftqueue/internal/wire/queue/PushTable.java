@@ -31,7 +31,7 @@ public final class PushTable {
     private static final OptionRow DELAY = number(
             PushOptions::delayMillis,
             OptionRow.of(1, THIRD, "delayMillis", "delay", Kind.MILLIS)
-                    .flag("--delay", "Delay before the items can be delivered, such as 10s, 5m, 2h or 7d."));
+                    .flag("--delay", "Delay before the jobs can be delivered, such as 10s, 5m, 2h or 7d."));
 
     private static final OptionRow KEY = value(
             options -> options.key().orElse(null),
@@ -50,7 +50,7 @@ public final class PushTable {
             OptionRow.of(4, THIRD, "attributes", "attributes", Kind.ATTRIBUTES)
                     .flag(
                             "--attr",
-                            "Attribute to set on each item. Repeatable: up to 16 attributes and 16 KiB in total."));
+                            "Attribute to set on each job. Repeatable: up to 16 attributes and 16 KiB in total."));
 
     private static final OptionRow DUE_AT = value(
             options -> options.dueAt().orElse(null),
@@ -65,7 +65,7 @@ public final class PushTable {
             OptionRow.of(6, THIRD, "ttlMillis", "time to live", Kind.MILLIS)
                     .flag(
                             "--ttl",
-                            "Time to live: an item that stays ready for this long without a delivery is "
+                            "Time to live: a job that stays ready for this long without a delivery is "
                                     + "dead-lettered."));
 
     private static final OptionRow GROUP = value(
@@ -73,26 +73,26 @@ public final class PushTable {
             OptionRow.of(7, THIRD, "group", "group", Kind.KEY)
                     .flag(
                             "--group",
-                            "FIFO group: items with this key are leased one at a time, in push order. In a fair queue, the tenant."));
+                            "FIFO group: jobs with this key are leased one at a time, in push order. In a fair queue, the tenant."));
 
     private static final OptionRow UNIQUE = value(
             options -> options.unique().orElse(null),
             OptionRow.of(8, Level.FOURTH, "unique", "unique key", Kind.KEY)
                     .flag(
                             "--unique",
-                            "Unique job: push nothing while an item with this key waits for its first delivery."));
+                            "Unique job: push nothing while a job with this key waits for its first attempt."));
 
     private static final OptionRow REPLACE = value(
             options -> options.replace() ? true : null,
             OptionRow.of(9, Level.FOURTH, "replace", "replace", Kind.SWITCH)
                     .flag(
                             "--replace",
-                            "With --unique, the waiting item gets the new body and attributes, and keeps its time."));
+                            "With --unique, the waiting job gets the new body and attributes, and keeps its time."));
 
     private static final OptionRow BATCH = value(
             options -> options.batch().orElse(null),
             OptionRow.of(10, Level.FOURTH, "batch", "batch", Kind.KEY)
-                    .flag("--batch", "Add the items to this batch ('ftq batch open')."));
+                    .flag("--batch", "Add the jobs to this batch ('ftq batch open')."));
 
     private PushTable() {}
 

@@ -47,8 +47,8 @@ public final class SettingTable {
             OptionRow.of(2, THIRD, "dropExpired", "drop expired", Kind.SWITCH)
                     .flag(
                             "--drop-expired",
-                            "Drop items whose time to live ('push --ttl') expires, instead of dead-lettering them.")
-                    .flag("--keep-expired", "Dead-letter items whose time to live expires (default for a new queue)."));
+                            "Drop jobs whose time to live ('push --ttl') expires, instead of dead-lettering them.")
+                    .flag("--keep-expired", "Dead-letter jobs whose time to live expires (default for a new queue)."));
 
     private static final OptionRow MAX_ITEMS = add(
             QueueSettings::maxItems,
@@ -56,7 +56,7 @@ public final class SettingTable {
             OptionRow.of(3, THIRD, "maxItems", "max items", Kind.COUNT)
                     .flag(
                             "--max-items",
-                            "Reject pushes beyond this number of items. With none, only the cluster's limit "
+                            "Reject pushes beyond this number of jobs. With none, only the cluster's limit "
                                     + "applies ('ftq queue limits')."));
 
     private static final OptionRow MAX_BYTES = add(
@@ -84,7 +84,7 @@ public final class SettingTable {
                     .atMost(QueueCommand.MAX_UNREADY)
                     .flag(
                             "--max-leased",
-                            "Concurrency limit: maximum number of leased items across all workers; none for no "
+                            "Concurrency limit: maximum number of leased jobs across all workers; none for no "
                                     + "limit."));
 
     private static final OptionRow KEEP_DONE = add(
@@ -93,7 +93,7 @@ public final class SettingTable {
             OptionRow.of(7, Level.FOURTH, "keepDoneMillis", "keep done", Kind.MILLIS)
                     .flag(
                             "--keep-done",
-                            "Keep acknowledged items and their results for this long, such as 24h; 0 or none "
+                            "Keep acknowledged jobs and their results for this long, such as 24h; 0 or none "
                                     + "deletes them (default: none)."));
 
     private static final OptionRow FAIR = add(
@@ -112,7 +112,7 @@ public final class SettingTable {
                     .atMost(QueueCommand.MAX_UNREADY)
                     .flag(
                             "--group-max-leased",
-                            "Maximum number of leased items of each group of a fair queue; none for no limit."));
+                            "Maximum number of leased jobs of each group of a fair queue; none for no limit."));
 
     private static final OptionRow GROUP_RATE = add(
             settings -> settings.fairness().groupRate(),
@@ -128,7 +128,7 @@ public final class SettingTable {
             OptionRow.of(11, Level.FIFTH, "groupMaxItems", "group max items", Kind.COUNT)
                     .flag(
                             "--group-max-items",
-                            "Reject pushes to a group of a fair queue beyond this number of items; none for no "
+                            "Reject pushes to a group of a fair queue beyond this number of jobs; none for no "
                                     + "limit."));
 
     /** The row of {@link QueueOptions#maxDeliveries}. */
@@ -136,8 +136,8 @@ public final class SettingTable {
                     12, Level.SEVENTH, "maxDeliveries", "max deliveries", Kind.COUNT)
             .atMost(Integer.MAX_VALUE)
             .flag(
-                    "--max-deliveries",
-                    "Maximum number of deliveries per item; none for no limit (default for a new queue: 20).");
+                    List.of("--max-attempts", "--max-deliveries"),
+                    "Maximum number of attempts per job; none for no limit (default for a new queue: 20).");
 
     /** The row of {@link QueueOptions#deadLetters}. */
     public static final OptionRow DEAD_LETTERS = OptionRow.of(
@@ -151,7 +151,7 @@ public final class SettingTable {
             OptionRow.of(14, Level.NINTH, "skipDead", "skip dead", Kind.SWITCH)
                     .flag(
                             "--skip-dead",
-                            "Let a group ('push --group') go on when one of its items becomes a dead letter, which "
+                            "Let a group ('push --group') go on when one of its jobs becomes a dead letter, which "
                                     + "breaks its order (default: off; on for a queue that SQS has created)."));
 
     private static final List<OptionRow> ROWS = Stream.concat(

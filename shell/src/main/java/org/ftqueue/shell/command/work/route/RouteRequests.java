@@ -148,7 +148,7 @@ final class RouteRequests implements AutoCloseable {
     }
 
     private String timeout() {
-        return "timeout: no answer within --limit " + Durations.format(limit);
+        return "timeout: no answer within --timeout " + Durations.format(limit);
     }
 
     private AttemptFailure failure(WorkItem item, Exchange exchange, long startNanos, boolean alone) {
