@@ -47,8 +47,9 @@ public final class AccessState {
         try {
             if (!isOn(shell)) {
                 shell.output()
-                        .remark("ftq: warning: access control is off, so this has no effect, and every client may do"
-                                + " everything; with TLS, 'ftq access enable' turns it on");
+                        .remark(
+                                "ftq: warning: access control is off, so this has no effect yet, and every client may do"
+                                        + " everything; the change is stored, and with TLS, 'ftq access enable' applies it");
             }
         } catch (Failure unanswered) {
             shell.output().remark("cannot tell whether access control is on: " + unanswered.getMessage());
