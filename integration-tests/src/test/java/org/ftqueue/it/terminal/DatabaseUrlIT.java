@@ -122,7 +122,7 @@ class DatabaseUrlIT {
                     "--ssl-ca=" + home.resolve("client.crt"));
             Sql.run(server.dataSource(), "ALTER USER shop@localhost REQUIRE SSL");
             works(url, demands);
-            works(url, "ssl-mode=PREFERRED");
+            works(url, "", "ssl-mode=PREFERRED");
             fails("Access denied", url, "ssl-mode=DISABLED");
             fails("certif", url, "ssl=true", "sslaccept=strict", "sslca=~/client.crt");
             fails("hostname", url.replace("127.0.0.1", "localhost"), "ssl_mode=VERIFY_IDENTITY&ssl_ca=~/server.crt");

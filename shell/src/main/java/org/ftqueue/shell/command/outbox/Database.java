@@ -40,6 +40,12 @@ final class Database implements DataSource, AutoCloseable {
     private final Queue<Kept> idle = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
 
+    /**
+     * Whether a MySQL server without TLS has refused the last login. The next attempt does not ask for TLS, since the server would count that
+     * as a broken handshake, and block this host after {@code max_connect_errors} of those without a login.
+     */
+    private volatile boolean refusedWithoutTls;
+
     private record Kept(Connection connection, long openedNanos) {}
 
     /**
@@ -118,10 +124,12 @@ final class Database implements DataSource, AutoCloseable {
 
     private Connection connect() throws SQLException {
         try {
-            return connect(settings.properties());
+            return refusedWithoutTls
+                    ? connectWithoutTls(settings.withoutTls().orElseThrow())
+                    : connect(settings.properties());
         } catch (SQLException e) {
             if (String.valueOf(e.getMessage()).contains("ssl not enabled in the server")) {
-                return connect(settings.withoutTls().orElseThrow(() -> e));
+                return connectWithoutTls(settings.withoutTls().orElseThrow(() -> e));
             }
             Throwable cause = e;
             while (cause.getCause() != null) {
@@ -131,6 +139,17 @@ final class Database implements DataSource, AutoCloseable {
             throw url.socket().isPresent() && cause instanceof SocketException
                     ? new SQLException(cause.getMessage(), e.getSQLState(), e)
                     : e;
+        }
+    }
+
+    private Connection connectWithoutTls(Properties properties) throws SQLException {
+        refusedWithoutTls = false;
+        try {
+            return connect(properties);
+        } catch (SQLException e) {
+            // The class 08 is a failed connection, as during the restart that turns TLS on.
+            refusedWithoutTls = !String.valueOf(e.getSQLState()).startsWith("08");
+            throw e;
         }
     }
 

@@ -70,7 +70,7 @@ final class DriverSettings {
             tlsForPostgres();
         } else {
             forMySql();
-            tlsForMySql();
+            tlsForMySql(url.socket().isPresent() ? TlsMode.DISABLE : TlsMode.PREFER);
         }
         url.socket().ifPresent(path -> properties.put("socketFactory", UnixSockets.class.getName()));
         keys.left().forEach(key -> passOn(key, driverKeys));
@@ -159,7 +159,7 @@ final class DriverSettings {
         translate("restrictedAuth", "authplugin");
     }
 
-    private void tlsForMySql() {
+    private void tlsForMySql(TlsMode byDefault) {
         String remedy = "names a client certificate in PEM, which the driver cannot read; convert it with"
                 + " 'openssl pkcs12 -export', and write sslidentity=FILE and sslpassword";
         refuse(remedy, "sslkey");
@@ -180,7 +180,7 @@ final class DriverSettings {
                 "tlsversions",
                 "enabledtlsprotocols");
         hasOptions |= keys.has("enabledsslciphersuites");
-        TlsMode mode = TlsMode.take(keys, hasCa, hasOptions).orElse(TlsMode.DISABLE);
+        TlsMode mode = TlsMode.take(keys, hasCa, hasOptions).orElse(byDefault);
         properties.put("sslMode", mode.inMariaDb);
         mayGoWithoutTls = !mode.isAtLeast(TlsMode.REQUIRE);
     }

@@ -114,6 +114,8 @@ class DatabaseUrlTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            mysql    | pool=5                                          | sslMode         | trust
+            mysql    | socket=/run/my.sock                             | sslMode         | disable
             mysql    | ssl-mode=REQUIRED                               | sslMode         | trust
             mysql    | ssl_mode=VERIFY_IDENTITY                        | sslMode         | verify-full
             mysql    | sslca=ca.pem                                    | sslMode         | verify-ca
