@@ -62,6 +62,7 @@ PLACES = {
     "rollback": rolled_back,
     "savepoint": lambda alias, enqueue: transaction.atomic(alias)(rolled_back)(alias, enqueue),
     "hook": lambda alias, enqueue: transaction.atomic(alias)(transaction.on_commit)(enqueue, alias),
+    "hook without a transaction": lambda alias, enqueue: transaction.on_commit(enqueue, alias),
     "behind a failing hook": behind_a_failing_hook,
     "request": in_a_request,
     "once": lambda alias, enqueue: once("a", lambda: bool(enqueue()), using=alias),
@@ -71,7 +72,8 @@ PLACES = {
 #: What each place leaves outside a job, with OUTBOX unset, True and False.
 OUTSIDE_A_JOB = {
     "outside": ("job", "row", "job"),
-    "hook": ("job", "row", "job"),
+    "hook": ("row", "row", "job"),
+    "hook without a transaction": ("row", "row", "job"),
     "atomic": ("row", "row", "job"),
     "behind a failing hook": ("row", "row", "job"),
     "request": ("row", "row", "job"),
@@ -175,6 +177,13 @@ class EnqueueTest(WithQueues):
             self.assertRaisesRegex(TaskResultDoesNotExist, "row of the outbox", result.refresh)
             self.assertEqual(heard, [])
         self.assertEqual((all_rows(), heard), ([1], ["READY"]))
+
+    def test_a_commit_hook_needs_no_cluster(self):
+        away = site.backend(CONNECT="127.0.0.1:1", CLIENT={"timeout": 0.1})
+        with override_settings(TASKS={"default": away}), mock.patch.dict(_options._shared, clear=True), transaction.atomic():
+            transaction.on_commit(partial(add.enqueue, "plain"))
+            transaction.on_commit(lambda: async_to_sync(add.aenqueue)("async"), robust=True)
+        self.assertEqual(all_rows(), ["plain", "async"])
 
     def test_an_async_view_joins_the_transaction_around_it(self):
         async def view():

@@ -1,10 +1,12 @@
 """Chooses the transaction that a task joins, and adds its row to the table `ftq_outbox`."""
 
+import inspect
 from contextlib import closing
 from typing import Any
 
 from django.core.exceptions import ImproperlyConfigured
 from django.db import DEFAULT_DB_ALIAS, DatabaseError, connections
+from django.db.backends.base.base import BaseDatabaseWrapper
 
 from .._outbox import rows, tables
 from .._outbox.drivers import has_code, with_marks
@@ -28,7 +30,9 @@ def connection_for(backend: Options, in_job: bool) -> Any:
     own = backend.outbox or DEFAULT_DB_ALIAS
     candidates = [each for each in connections.all(initialized_only=True) if _is_in_transaction(each, own)]
     if not candidates:
-        return connections[own] if backend.outbox and not in_job else None
+        # The data of a hook has committed, so its task must outlast an outage. A job that fails there is retried.
+        is_row = not in_job and (backend.outbox or (_is_in_commit_hook() and is_supported(connections[own])))
+        return connections[own] if is_row else None
     connection = min(candidates, key=lambda each: (_is_in_test_case(each), each.alias != own))
     if not is_supported(connection) or not backend.uses(connection.alias):
         raise ImproperlyConfigured(
@@ -61,6 +65,16 @@ def _no_table(connection: Any) -> ImproperlyConfigured:
 def _is_in_transaction(connection: Any, own: str) -> bool:
     """Without autocommit, another alias may only be read, and never commit."""
     return bool(connection.in_atomic_block or (connection.alias == own and connection.connection and not connection.autocommit))
+
+
+def _is_in_commit_hook() -> bool:
+    """Django has no flag for that. Outside a transaction, `on_commit` itself calls the hook."""
+    frame = inspect.currentframe()
+    while frame := frame and frame.f_back:
+        is_caller = frame.f_code.co_name in ("run_and_clear_commit_hooks", "on_commit")
+        if is_caller and isinstance(frame.f_locals.get("self"), BaseDatabaseWrapper):
+            return True
+    return False
 
 
 def _is_in_test_case(connection: Any) -> bool:
