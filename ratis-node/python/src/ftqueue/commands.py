@@ -50,6 +50,9 @@ class Command(Generic[T]):
     #: Of a push: its group, or an empty text.
     group: str = field(default="", kw_only=True)
 
+    #: The state machine that gets it; 1 has the queues.
+    _machine = 1
+
     @property
     def is_query(self) -> bool:
         """Whether it changes nothing."""

@@ -15,6 +15,7 @@ import ftqueue
 from ftqueue import testing
 from ftqueue._connection._forms import finished
 from ftqueue._outbox import relay
+from ftqueue._outbox.sent import read_set_id
 from ftqueue._worker._once import call, drivers, known, stored
 from tests import LIMIT, REPOSITORY, eventually
 
@@ -180,7 +181,7 @@ class Cases:
                 await stored.sweep(database, self.client, set_id, lambda: True)
                 await call.cleanup.run(database, self.client, set_id)
 
-        set_id = finished(stored.read_set_id(self.client, False))
+        set_id = finished(read_set_id(self.client, False))
         self.own.finish(one_round())
 
     def step_load(self, release):
@@ -201,7 +202,7 @@ class Cases:
     def step_owe(self, words):
         """All tests have one cluster, so the serial is new."""
         (job, whose, digits), serial = words.split(), f"00{os.urandom(7).hex()}"
-        set_id = finished(stored.read_set_id(self.client, False)) if whose == "own" else 1
+        set_id = finished(read_set_id(self.client, False)) if whose == "own" else 1
         name = f"ftq.pushes {1:016x} {1:08x} {serial} {set_id:016x}"
         values = f"'{self.key_of(job)}', '{name}', {self.line_of(job)}, {self.binary(digits + serial)}, 604800000"
         self.sql(

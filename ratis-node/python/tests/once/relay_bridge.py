@@ -57,7 +57,8 @@ class Cluster:
         self._relay = relay
 
     def _execute(self, command):
-        outcome = ask(self._relay, "read" if command.is_query else "submit", command.encoded.hex())
+        call = "access" if command._machine == 3 else "read" if command.is_query else "submit"
+        outcome = ask(self._relay, call, command.encoded.hex())
         if "reply" in outcome:
             return command.decode(bytes.fromhex(outcome["reply"]))
         raise RejectedError(Reason[outcome["reason"]], outcome["hint"], 0, *_details.decode(bytes.fromhex(outcome["details"])))

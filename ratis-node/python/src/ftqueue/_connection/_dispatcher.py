@@ -284,8 +284,9 @@ class Dispatcher:
             self._route.send(_codec.ask_status(correlation))
             return
         acknowledged = request.acknowledged if request in self._unnumbered else self._session.acknowledged
+        lazy, machine = request.lazy, request.command._machine
         self._route.send(
-            _codec.submit(correlation, request.kind, request.session, request.number, acknowledged, encoded, request.lazy)
+            _codec.submit(correlation, request.kind, request.session, request.number, acknowledged, encoded, lazy, machine)
         )
 
     def _may_open_session(self, now: float) -> bool:

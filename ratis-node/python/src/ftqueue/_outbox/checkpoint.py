@@ -3,13 +3,15 @@
 import shlex
 import struct
 from collections.abc import Sequence
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from .. import commands
+from .._connection._forms import BothForms
 from .._wire import _replies
 from ..commands import Command
 from ..errors import Reason, RejectedError
 from ..items import Lease
+from . import ownership
 from .table import Key
 
 T = TypeVar("T")
@@ -17,11 +19,7 @@ T = TypeVar("T")
 _FORMAT, _KEY = b"\x01", struct.Struct(">qq")
 _LEASE_SECONDS = 5
 
-
-class Cluster(Protocol):
-    """A blocking `Client`."""
-
-    def _execute(self, command: Command[T]) -> T: ...
+Cluster = BothForms
 
 
 class Checkpoint(NamedTuple):
@@ -52,8 +50,10 @@ class Checkpoint(NamedTuple):
 
 
 def read(cluster: Cluster, label: str) -> Checkpoint:
-    """Creates it if there is none."""
+    """Creates it if there is none. Raises OtherClusterError if it must not."""
     queue = unless(cluster, commands.details(label), Reason.NO_SUCH_QUEUE)
+    if not queue:
+        ownership.require(cluster, label)
     if not queue or not queue.ready + queue.leased + queue.delayed:
         queue_id = cluster._execute(commands.create(label))
         # With a limit of one item, only one of several relays pushes the first checkpoint.

@@ -21,6 +21,7 @@ from ..errors import FtqError, MissingRight, Reason, RejectedError
 from .checkpoint import Cluster, unless
 from .connection import NoOutboxError
 from .drivers import has_code
+from .ownership import RIGHTS, OtherClusterError
 from .table import Table
 from .tables import Outbox
 from .transfer import End, Transfer
@@ -60,7 +61,8 @@ class Relay:
         self._started_at: float | None = None
         self._ends_at, self._check_at = math.inf, -math.inf
         self._must_refresh = True
-        self._is_denied = self._lacks_tables = False
+        #: It is denied if it lacks rights, and also if the outbox is foreign: that of another cluster.
+        self._is_denied = self._is_foreign = self._lacks_tables = False
         self._end: End = "done"
         #: The id of the oldest row that it could have moved at its last look.
         self._seen = 0
@@ -159,7 +161,8 @@ class Relay:
                 return Pause(self._backoff, self._lacks_tables)
         if self.failure and not self._lacks_tables:
             log.info("the outbox relay of %s works again", self._label)
-        self.failure, self._is_denied, self._lacks_tables, self._backoff = None, False, False, 0.0
+        self.failure, self._backoff = None, 0.0
+        self._is_denied = self._is_foreign = self._lacks_tables = False
         return pause
 
     def _step(self) -> Pause:
@@ -218,17 +221,20 @@ class Relay:
             _, oldest = self._glance()
 
     def _report(self, error: Exception) -> None:
-        if not isinstance(error, FtqError):
+        if not isinstance(error, (FtqError, OtherClusterError)):
             self._table.close()
         self._lacks_tables = isinstance(error, (NoOutboxError, FileNotFoundError))
         failure, level = f"{type(error).__name__}: {error}".strip(), logging.WARNING
         line = f"the outbox relay of {self._label} cannot move rows, and keeps trying: {failure}"
         if isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
             name = error.detail.identity if isinstance(error.detail, MissingRight) else "NAME"
-            grant = shlex.join([name, "read,push,take,declare", self._transfer.label])
-            line = f"the outbox relay lacks rights on its queue, so it moves no rows: {error.hint}; run: ftq access grant {grant}"
-            level = logging.DEBUG if self._is_denied else logging.ERROR
-            self._is_denied = self._must_refresh = True
+            grant = f"; run: ftq access grant {shlex.join([name, RIGHTS, label])}" if (label := self._transfer.label) else ""
+            line = f"the outbox relay lacks rights on its queue, so it moves no rows: {error.hint}{grant}"
+            level = logging.DEBUG if self._is_denied and not self._is_foreign else logging.ERROR
+            self._is_denied, self._is_foreign, self._must_refresh = True, False, True
+        elif isinstance(error, OtherClusterError):
+            failure, line, level = str(error), f"{self._label}: {error}", logging.ERROR
+            self._is_denied = self._is_foreign = self._must_refresh = True
         elif has_code(error, "42501", 1142):
             self._is_denied = self._must_refresh = True
         elif self._lacks_tables and not self._transfer.label:
@@ -253,6 +259,11 @@ def resolved(found: Outbox) -> Outbox:
 def is_relayed_here(outbox: Outbox) -> bool:
     """Tells whether a relay with its rights runs in this process, or ran in its parent at the fork."""
     return any(own == outbox and not each._is_denied for own, each in _located(outbox.location))
+
+
+def other_owner(outbox: Outbox) -> str | None:
+    """Returns the error, with its remedy, if the relay of this process has found that another cluster owns the outbox."""
+    return next((each.failure for own, each in _located(outbox.location) if own == outbox and each._is_foreign), None)
 
 
 def is_running(cluster: Cluster, label: str) -> bool:

@@ -1,8 +1,7 @@
 """A relay's reads and writes of the two tables."""
 
 import logging
-import secrets
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -64,21 +63,22 @@ class Table(Connection):
         super().close()
         self._is_readable, self._deleted = False, ()
 
-    def identity(self) -> tuple[str, bool]:
+    def identity(self, new_label: Callable[[], str]) -> tuple[str, bool]:
         """Returns the label of the checkpoint's queue, and whether that was chosen in a database or schema of another name."""
         if not (found := self._identities()):
             table, place = self.outbox.table("ftq_outbox_identity"), self.outbox.place
+            label = self.outbox.literal(new_label())
             try:
-                self.change(f"INSERT INTO {table} (id, checkpoint_queue, place) VALUES (1, {_new_label()}, {place})")
+                self.change(f"INSERT INTO {table} (id, checkpoint_queue, place) VALUES (1, {label}, {place})")
             except Exception:
                 if not self._identities():
                     raise
             found = self._identities()
         return text_of(found[0]["checkpoint_queue"]), bool(found[0]["copied"])
 
-    def replace_identity(self, old: str) -> None:
+    def replace_identity(self, old: str, new: str) -> None:
         """Does nothing if another relay has replaced it."""
-        update = f"UPDATE {self.outbox.table('ftq_outbox_identity')} SET checkpoint_queue = {_new_label()}"
+        update = f"UPDATE {self.outbox.table('ftq_outbox_identity')} SET checkpoint_queue = {self.outbox.literal(new)}"
         self.change(f"{update}, place = {self.outbox.place} WHERE checkpoint_queue = {self.outbox.literal(old)}")
 
     def _identities(self) -> Sequence[Columns]:
@@ -176,10 +176,6 @@ class Table(Connection):
     def _by_key(self) -> str:
         """On MySQL a scan, which the optimizer prefers for most of a table, would wait for each open transaction."""
         return self.outbox.table() + (" o FORCE INDEX (PRIMARY)" if self.outbox.kind == "mysql" else "")
-
-
-def _new_label() -> str:
-    return f"'ftq.outbox.{secrets.token_hex(8)}'"
 
 
 def _among(keys: Sequence[Key]) -> str:

@@ -14,10 +14,11 @@ import math
 import re
 import uuid
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Literal, NamedTuple
 
 from ..errors import DueTooLate, GroupFull, Reason, RejectedError
-from . import checkpoint
+from . import checkpoint, ownership
 from .checkpoint import Checkpoint, Cluster
 from .table import Key, Row, Table
 
@@ -87,14 +88,16 @@ class Transfer:
 
     def begin(self, probes: bool = False) -> None:
         """Reads the checkpoint. With `probes`, even a standby rewrites it to find the cause of a refusal."""
-        self.label, copied = self._table.identity()
+        new_label = partial(ownership.new_label, self._cluster)
+        self.label, copied = self._table.identity(new_label)
         if copied:
             # Two tables with one checkpoint would overwrite each other's lists. A renamed one may have rows that are listed.
             self._table.delete(checkpoint.rows_in(self._cluster, self.label))
-            self._table.replace_identity(self.label)
             line = "the outbox was copied or renamed, and gets a new checkpoint; destroy queue '%s' if the original is gone"
             log.warning(line, self.label)
-            self.label, _ = self._table.identity()
+        if copied or ownership.is_left_by_test_kit(self._cluster, self.label):
+            self._table.replace_identity(self.label, new_label())
+            self.label, _ = self._table.identity(new_label)
         self._checkpoint, self._probes, self.caught_up = checkpoint.read(self._cluster, self.label), probes, True
         self.notice(self._checkpoint.queue_id, self._checkpoint.number)
         self._table.delete(self._checkpoint.rows)

@@ -101,9 +101,16 @@ def hello(name: str, access_key: str) -> bytes:
 
 
 def submit(
-    correlation: int, kind: int, session: bytes, number: int, acknowledged: int, command: bytes, lazy: bool = False
+    correlation: int,
+    kind: int,
+    session: bytes,
+    number: int,
+    acknowledged: int,
+    command: bytes,
+    lazy: bool = False,
+    machine: int = 1,
 ) -> bytes:
-    return frame(_SUBMIT.pack(0x1C if lazy else 0x02, correlation, kind, 1, session, number, acknowledged) + command)
+    return frame(_SUBMIT.pack(0x1C if lazy else 0x02, correlation, kind, machine, session, number, acknowledged) + command)
 
 
 def await_item(correlation: int, after_index: int, ticket: int, queue: bytes) -> bytes:

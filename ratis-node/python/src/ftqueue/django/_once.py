@@ -107,7 +107,7 @@ def named_schemas() -> dict[str, frozenset[str]]:
 
 
 class _Django(Database):
-    remedy = "grant the rights that the worker's log names; if the alias is added at run time, run 'ftq outbox relay' for it"
+    remedy = "see the error of the relay in the worker's log; if the alias is added at run time, run 'ftq outbox relay' for it"
 
     def __init__(self, connection: Any, item: WorkItem | None) -> None:
         super().__init__(connection, dialects.named(connection.vendor))

@@ -13,6 +13,7 @@ from weakref import WeakKeyDictionary
 from ... import commands
 from ..._connection._failures import describe
 from ..._connection._forms import result_of
+from ..._outbox.sent import read_set_id
 from ...errors import Moved, Reason, RejectedError
 from ...records import QueuedItem
 from .._run import Cluster, Run
@@ -49,7 +50,7 @@ class Cleanup:
         """Returns the number that tells the run's cluster, also after a restore, from all others."""
         assert run.cluster
         if not (known := self._set_ids.get(run.cluster)) or known[1] != run.lease_from:
-            known = self._set_ids[run.cluster] = await stored.read_set_id(run.cluster, suspends), run.lease_from
+            known = self._set_ids[run.cluster] = await read_set_id(run.cluster, suspends), run.lease_from
         return known[0]
 
     async def run_if_due(self, database: Database, cluster: Cluster, set_id: int, keep_millis: int) -> None:

@@ -186,4 +186,5 @@ async def outbox_of(run: Run, database: Database, place: object) -> Outbox:
             "the database lacks the table ftq_outbox, which a push in once needs; create it with 'ftq outbox create-tables',"
             " ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
         )
-    raise NoRelayError(f"no relay is known to serve the outbox of this database, so once cannot push; {database.remedy}")
+    remedy = await _blocking(database.is_async, relay.other_owner, outbox) or database.remedy
+    raise NoRelayError(f"no relay is known to serve the outbox of this database, so once cannot push; {remedy}")

@@ -10,10 +10,8 @@ import json
 import logging
 import math
 import re
-import secrets
-import struct
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any, NamedTuple
 from urllib.parse import unquote_plus
@@ -22,6 +20,7 @@ from ... import commands
 from ..._connection._failures import describe
 from ..._connection._forms import execute
 from ..._outbox.drivers import text_of
+from ..._outbox.sent import Report, send_once, sent_report
 from ..._wire import _checkpoints, _pushes, _replies
 from ..._wire._codec import MALFORMED, Reader, sized
 from ...commands import Command
@@ -46,42 +45,9 @@ _MARGIN_MILLIS = 120_000
 #: So long after its take, a job whose status cannot be read is no longer waited for.
 _UNKNOWN_JOB_MILLIS = 600_000
 _WARNING_SECONDS = 60
-_SEND_ONCE, _SENT = 0x36, 0x53
 
 log = logging.getLogger("ftqueue")
 _warned_at = -math.inf
-
-
-class Report(NamedTuple):
-    """What the cluster remembers."""
-
-    #: Tells this cluster and its restored copies from all others; 0 until a client has proposed one.
-    set_id: int
-    #: A serial that was sent until this time may be forgotten; 0 if none is.
-    forgotten_millis: int
-    #: For each serial of the query.
-    sent: Sequence[bool]
-
-
-def _report(serials: Sequence[int]) -> Command[Report]:
-    def decode(reply: bytes) -> Report:
-        reader = Reader(reply)
-        set_id, _era, forgotten_millis = reader.number(8), reader.number(4), reader.number(8)
-        return Report(set_id, forgotten_millis, list(map(bool, reader.take(reader.number(2)))))
-
-    return Command(struct.pack(f">BH{len(serials)}Q", _SENT, len(serials), *serials), decode)
-
-
-def _guard(serial: int, count: int, late: bool) -> Command[bool]:
-    """With `late`, a command whose batch refuses it runs without that batch."""
-    return Command(struct.pack(">BQH?", _SEND_ONCE, serial, count, late), _replies.changed)
-
-
-async def read_set_id(cluster: Cluster, suspends: bool) -> int:
-    """Gives the cluster an id if it has none."""
-    while not (set_id := (await execute(cluster, _report([]), suspends)).set_id):
-        await execute(cluster, _guard(1 + secrets.randbits(62), 0, False), suspends)
-    return set_id
 
 
 def commands_of(found: Outcome, batch: str | None) -> list[Command[Any]]:
@@ -162,7 +128,7 @@ def sweep_source(cluster: Cluster, source: Source, goes_on: Callable[[], bool]) 
                         await sweep(schemas.within(database, schema), cluster, set_id, goes_on)
 
     with _logging_failure(source.label):
-        if set_id := cluster._execute(_report([])).set_id:
+        if set_id := cluster._execute(sent_report([])).set_id:
             drivers.finish(None, visit())
 
 
@@ -184,7 +150,7 @@ async def sweep(database: Database, cluster: Cluster, set_id: int, goes_on: Call
     update, now = f"UPDATE {database.dialect.by_key} SET check_at_ms = ", database.dialect.now
     after, waiting_job = ("", ""), ""
     while goes_on() and (page := await _heads(database, set_id, *after)):
-        report, changes = await execute(cluster, _report([each.serial for each in page]), database.is_async), []
+        report, changes = await execute(cluster, sent_report([each.serial for each in page]), database.is_async), []
         if report.set_id != set_id:
             return
         for head, is_sent in zip(page, report.sent, strict=True):
@@ -232,7 +198,7 @@ async def _send_if_ended(database: Database, cluster: Cluster, head: _Head) -> b
             if not (found := outcome.decode(bytes(column))):
                 raise RuntimeError(f"the row {head.name!r} is damaged")
             # A job that may still run keeps the members of its batch.
-            steps = [_guard(found.serial, len(found.commands), late=will_run is False), *commands_of(found, None)]
+            steps = [send_once(found.serial, len(found.commands), late=will_run is False), *commands_of(found, None)]
             await execute(cluster, commands.transaction(steps), database.is_async)
     except (RejectedError, RuntimeError, ValueError) as error:
         if isinstance(error, RejectedError) and error.reason is Reason.NO_SUCH_ITEM:

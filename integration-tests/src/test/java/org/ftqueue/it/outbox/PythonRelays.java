@@ -25,6 +25,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.internal.env.Clock;
 import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.wire.AccessCodec;
 import org.ftqueue.internal.wire.DetailCodec;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.it.process.Python;
@@ -180,6 +181,10 @@ final class PythonRelays implements TestedRelay.Language {
                 case "clock" -> clock.monotonicNanos();
                 case "read" ->
                     fieldsOf(client.read(QueueOps.decodeQuery(HEX.parseHex(text)))
+                            .join()
+                            .outcome());
+                case "access" ->
+                    fieldsOf(client.read(AccessCodec.decodeQuery(HEX.parseHex(text)))
                             .join()
                             .outcome());
                 case "submit" ->

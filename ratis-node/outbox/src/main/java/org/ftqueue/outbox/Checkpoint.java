@@ -31,7 +31,7 @@ record Checkpoint(int queueId, long number, List<RowKey> rows) {
     private static final int KEY_BYTES = 2 * Long.BYTES;
     private static final Duration LEASE = Duration.ofSeconds(5);
 
-    /** Reads the checkpoint, and creates it if there is none. */
+    /** Reads the checkpoint, and creates it if there is none. Throws {@link Ownership.OtherCluster} if it must not. */
     static Checkpoint read(FtqClient client, Label label) throws InterruptedException {
         QueueDetails details = existing(client, label);
         if (details.settings().paused()
@@ -61,9 +61,16 @@ record Checkpoint(int queueId, long number, List<RowKey> rows) {
 
     /** Returns the details of the checkpoint's queue; empty if there is no checkpoint. Changes nothing. */
     static Optional<QueueDetails> queue(FtqClient client, Label label) throws InterruptedException {
+        return details(client, label).filter(Checkpoint::hasItem);
+    }
+
+    private static boolean hasItem(QueueDetails queue) {
+        return queue.summary().size() + queue.leased() + queue.delayed() > 0;
+    }
+
+    private static Optional<QueueDetails> details(FtqClient client, Label label) throws InterruptedException {
         try {
-            return Optional.of(await(client.details(QueueRef.of(label))))
-                    .filter(details -> details.summary().size() + details.leased() + details.delayed() > 0);
+            return Optional.of(await(client.details(QueueRef.of(label))));
         } catch (RejectedException e) {
             rethrowUnless(Reason.NO_SUCH_QUEUE, e);
             return Optional.empty();
@@ -76,8 +83,10 @@ record Checkpoint(int queueId, long number, List<RowKey> rows) {
     }
 
     private static QueueDetails existing(FtqClient client, Label label) throws InterruptedException {
-        Optional<QueueDetails> found = queue(client, label);
-        if (found.isPresent()) {
+        Optional<QueueDetails> found = details(client, label);
+        if (found.isEmpty()) {
+            Ownership.require(client, label);
+        } else if (hasItem(found.get())) {
             return found.get();
         }
         QueueRef queue = QueueRef.of(await(client.create(label)));

@@ -51,13 +51,14 @@ public final class Outbox {
     }
 
     /**
-     * Returns the label of the queue with this database's checkpoint, on which its relays need rights. Chooses the label if no relay has.
+     * Returns the label of the queue with this database's checkpoint, on which its relays need rights. Chooses the label if no relay has;
+     * the database then belongs to the cluster that gets a grant on that label, or in which you create the queue.
      *
      * @throws SQLException also if the database was copied or renamed, and still has the label of the original
      */
     public static Label checkpointQueue(DataSource database) throws SQLException {
         LibraryVersions.requireOne();
-        OutboxTable.Identity identity = new OutboxTable(database).identity();
+        OutboxTable.Identity identity = new OutboxTable(database).identity(Ownership::newLabel);
         if (identity.copied()) {
             throw new SQLException(
                     "the database still has the checkpoint of its original; in a copy, empty ftq_outbox and ftq_outbox_identity; after a rename, start a relay first");

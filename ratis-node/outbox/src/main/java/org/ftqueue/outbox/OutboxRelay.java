@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Moves each committed row of the {@link Outbox} to the cluster once. Any number of relays may serve one database: one of them is active
  * and polls, and the others look every few seconds. The client needs the rights read, push, take and declare on
- * {@link Outbox#checkpointQueue}. Thread-safe.
+ * {@link Outbox#checkpointQueue}. A database belongs to the cluster that has relayed it first; a relay of another cluster moves nothing, and
+ * reports a {@link #failure}. Thread-safe.
  */
 public final class OutboxRelay implements AutoCloseable {
     static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
@@ -65,7 +66,7 @@ public final class OutboxRelay implements AutoCloseable {
     private volatile long progressAtNanos;
     private volatile @Nullable String failure;
 
-    /** The tables or rights that the relay lacks, with the remedy; null if none are known to be missing. */
+    /** The tables, rights or ownership that the relay lacks, with the remedy; null if nothing is known to be missing. */
     private volatile @Nullable String lack;
 
     /** Confined to the thread. */
@@ -380,11 +381,12 @@ public final class OutboxRelay implements AutoCloseable {
         // MariaDB's driver names the connection, which would make each attempt a new failure.
         String cause = e.toString().replaceAll("\\(conn=\\d+\\) ", "");
         boolean denied = e instanceof RejectedException refusal && refusal.reason() == Reason.ACCESS_DENIED;
-        if (denied) {
-            cause = grantFor((RejectedException) e);
+        boolean barred = denied || e instanceof Ownership.OtherCluster;
+        if (barred) {
+            cause = denied ? grantFor((RejectedException) e) : String.valueOf(e.getMessage());
         }
         // The class 42 has missing tables and privileges.
-        if (denied
+        if (barred
                 || (e instanceof SQLException sql
                         && String.valueOf(sql.getSQLState()).startsWith("42"))) {
             lack = table.statements().found().isPresent() ? cause : null;
@@ -394,7 +396,7 @@ public final class OutboxRelay implements AutoCloseable {
             return;
         }
         failure = cause;
-        if (denied) {
+        if (barred) {
             LOG.log(System.Logger.Level.ERROR, cause);
         } else {
             LOG.log(System.Logger.Level.WARNING, "the outbox relay cannot move rows, and keeps trying: " + cause);
@@ -406,11 +408,11 @@ public final class OutboxRelay implements AutoCloseable {
                 ? missing.identity()
                 : "NAME";
         return "the outbox relay lacks rights on its queue, so it moves no rows: "
-                + refusal.rejection().withoutStep().hint() + "; run: ftq access grant "
-                + ShellWord.operands(
-                        identity,
-                        "read,push,take,declare",
-                        table.lastCheckpointQueue().orElseThrow());
+                + refusal.rejection().withoutStep().hint()
+                + table.lastCheckpointQueue()
+                        .map(label ->
+                                "; run: ftq access grant " + ShellWord.operands(identity, Ownership.RIGHTS, label))
+                        .orElse("");
     }
 
     /** Lets the thread move the last rows for at most 2 seconds, and ends it. Call it before closing the client and the database. */

@@ -7,16 +7,15 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
-import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +135,7 @@ final class OutboxTable {
     }
 
     /** Returns the identity, which the first relay of a database chooses. */
-    Identity identity() throws SQLException {
+    Identity identity(Supplier<Label> newLabel) throws SQLException {
         List<Identity> found = identities();
         if (!found.isEmpty()) {
             return found.get(0);
@@ -145,7 +144,7 @@ final class OutboxTable {
             statements.update(
                     "INSERT INTO " + name().identity() + " (id, checkpoint_queue, place) "
                             + dialect().values("1, ?, " + name().place()),
-                    newLabel(),
+                    newLabel.get().toString(),
                     name().placeName());
         } catch (SQLException e) {
             if (identities().isEmpty()) {
@@ -155,19 +154,15 @@ final class OutboxTable {
         return identities().get(0);
     }
 
-    /** Chooses a new identity, unless another relay has replaced this one. */
-    void replace(Identity old) throws SQLException {
+    /** Stores a new identity, unless another relay has replaced this one. */
+    void replace(Identity old, Label newLabel) throws SQLException {
         statements.update(
                 "UPDATE " + name().identity() + " SET checkpoint_queue = ?, place = "
                         + name().place() + " WHERE checkpoint_queue = ? AND "
                         + dialect().durably(),
-                newLabel(),
+                newLabel.toString(),
                 name().placeName(),
                 old.checkpointQueue().toString());
-    }
-
-    private static String newLabel() {
-        return "ftq.outbox." + HexFormat.of().toHexDigits(Randomness.system().bits64());
     }
 
     private List<Identity> identities() throws SQLException {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
@@ -121,17 +122,20 @@ final class Transfer {
     /** Two tables with one checkpoint would overwrite each other's lists. The table may also have been renamed, with rows still listed. */
     private static Label ownCheckpointQueue(OutboxTable table, FtqClient client)
             throws SQLException, InterruptedException {
-        OutboxTable.Identity identity = table.identity();
-        if (!identity.copied()) {
+        Supplier<Label> newLabel = () -> Ownership.newLabel(client);
+        OutboxTable.Identity identity = table.identity(newLabel);
+        if (!identity.copied() && !Ownership.isLeftByTestKit(client, identity.checkpointQueue())) {
             return identity.checkpointQueue();
         }
-        table.delete(Checkpoint.rowsIn(client, identity.checkpointQueue()));
-        table.replace(identity);
-        OutboxRelay.LOG.log(
-                System.Logger.Level.WARNING,
-                "the outbox was copied or renamed, and gets a new checkpoint; destroy queue '"
-                        + identity.checkpointQueue() + "' if the original is gone");
-        return table.identity().checkpointQueue();
+        if (identity.copied()) {
+            table.delete(Checkpoint.rowsIn(client, identity.checkpointQueue()));
+            OutboxRelay.LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the outbox was copied or renamed, and gets a new checkpoint; destroy queue '"
+                            + identity.checkpointQueue() + "' if the original is gone");
+        }
+        table.replace(identity, newLabel.get());
+        return table.identity(newLabel).checkpointQueue();
     }
 
     End run(Work work) throws SQLException, InterruptedException {

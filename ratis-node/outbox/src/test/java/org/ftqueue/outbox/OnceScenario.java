@@ -94,6 +94,8 @@ public final class OnceScenario {
         Sql.run(database, "INSERT INTO account VALUES (0)");
         Once.createTable(database);
         Sql.run(database, "DELETE FROM ftq_outbox");
+        // The next test can have another cluster.
+        Sql.run(database, "DELETE FROM ftq_outbox_identity");
     }
 
     /** Adds to the balance, and returns the amount as JSON. */

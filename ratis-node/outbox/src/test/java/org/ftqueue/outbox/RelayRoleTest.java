@@ -21,11 +21,13 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.testing.GuardedNode;
+import org.ftqueue.testing.InMemoryFtq;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -202,6 +204,75 @@ public class RelayRoleTest {
         pass(5_000);
         assertThat(size("jobs")).isOne();
         assertThat(active()).containsExactly(member);
+    }
+
+    @Test
+    protected void aRelayOfAnotherClusterMovesNothingAndNamesTheCommandThatAdmitsIt() throws Exception {
+        try (GuardedNode first = new GuardedNode()) {
+            language().relay(database, first.client(Set.of())).flush();
+        }
+        Label label = Outbox.checkpointQueue(database);
+        Member member = join();
+        commit("jobs");
+        assertThat(statementsIn(600_000)).isLessThan(150);
+        assertThat(size("jobs")).isZero();
+        assertThat(log).singleElement().satisfies(event -> {
+            assertThat(event.getLevel()).isEqualTo(Level.SEVERE);
+            assertThat(event.getMessage()).contains("another cluster").endsWith("run: ftq queue create " + label);
+        });
+        assertThat(member.relay.failure()).isPresent();
+        try (OutboxRelay ofOnce = relay(Set.of())) {
+            ofOnce.start();
+            OutboxCases.eventually(() -> ofOnce.failure().isPresent());
+            assertFault(ofOnce, "run: ftq queue create " + label);
+        }
+
+        admin.create(label).join();
+        pass(5_000);
+        assertThat(size("jobs")).isOne();
+        assertThat(member.relay.failure()).isEmpty();
+    }
+
+    @Test
+    protected void aGrantOnExactlyItsLabelGivesADatabaseToACluster() throws Exception {
+        Label label = Outbox.checkpointQueue(database);
+        node.grant("ftq.outbox.*");
+        Member member = join();
+        commit("jobs");
+        pass(1_000);
+        assertThat(member.relay.failure().orElseThrow())
+                .endsWith("run: ftq access grant shop read,push,take,declare " + label);
+        node.grant(label.toString());
+        pass(5_000);
+        assertThat(size("jobs")).isOne();
+    }
+
+    /** As after a restore from a backup without that queue. All languages must read the stored label alike. */
+    @Test
+    protected void aClusterCreatesTheQueueOfALabelThatItHasChosen() throws Exception {
+        admin.submit(new SendOnce(4_000_000_000_000_000_007L, 0, false)).join();
+        Outbox.checkpointQueue(database);
+        Sql.run(database, "UPDATE ftq_outbox_identity SET checkpoint_queue = 'ftq.outbox.0123456789bd2b96'");
+        join();
+        commit("jobs");
+        pass(1_000);
+        assertThat(size("jobs")).isOne();
+    }
+
+    @Test
+    protected void theTestKitRelaysAnyDatabaseAndOwnsNone() throws Exception {
+        for (int round = 1; round <= 2; round++) {
+            try (InMemoryFtq kit = new InMemoryFtq()) {
+                kit.create("jobs");
+                commit("jobs");
+                new OutboxRelay(database, kit.client()).flush();
+                assertThat(kit.texts("jobs")).hasSize(1);
+            }
+            commit("jobs");
+            language().relay(database, admin).flush();
+            assertThat(size("jobs")).isEqualTo(round);
+        }
+        assertThat(log).isEmpty();
     }
 
     @Test
