@@ -12,10 +12,11 @@ import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.JobCommand.SendOnce;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.internal.connection.Answers;
 import org.ftqueue.internal.env.Randomness;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.internal.wire.AccessCodec;
@@ -108,15 +109,17 @@ final class Ownership {
 
     /** Returns empty for the test kit, which has only queues. */
     private static Optional<AccessRules> rules(FtqClient client) {
-        try {
-            return Optional.of(AccessCodec.decodeRules(
-                    Answers.applied(client.read(new AccessCommand.Query.Show()).join())
-                            .reply()));
-        } catch (RejectedException e) {
-            if (e.reason() != Reason.MALFORMED) {
-                throw e;
-            }
-            return Optional.empty();
+        Outcome outcome = client.read(new AccessCommand.Query.Show()).join().outcome();
+        if (outcome instanceof Outcome.Applied applied) {
+            return Optional.of(AccessCodec.decodeRules(applied.reply()));
         }
+        // A read has no unknown outcome.
+        Outcome.Rejected refusal = (Outcome.Rejected) outcome;
+        if (refusal.reason() == Reason.NO_LEADER) {
+            throw new UnavailableException(refusal.hint());
+        } else if (refusal.reason() != Reason.MALFORMED) {
+            throw new RejectedException(refusal);
+        }
+        return Optional.empty();
     }
 }
