@@ -1,6 +1,7 @@
 package org.ftqueue.shell.environment;
 
 import java.io.IOException;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +23,7 @@ final class SameContext {
     static boolean hasCluster(ContextFile old, ContextFile next) {
         if (old.holdsIdentity() && next.holdsIdentity()) {
             return agree(old, next, ContextFile.Key.CLUSTER)
-                    && !Collections.disjoint(certificates(old), certificates(next));
+                    && !Collections.disjoint(publicKeys(old), publicKeys(next));
         }
         if (old.get(ContextFile.Key.CLUSTER_ID).isPresent()
                 && old.get(ContextFile.Key.CLUSTER_ID).equals(next.get(ContextFile.Key.CLUSTER_ID))) {
@@ -49,10 +50,12 @@ final class SameContext {
                 || one.get(key).equals(other.get(key));
     }
 
-    private static List<X509Certificate> certificates(ContextFile context) {
+    /** A CA that is renewed has another certificate, and the same key. */
+    private static List<PublicKey> publicKeys(ContextFile context) {
         try {
-            return PemContent.read(PemSource.text("the context", context.text()))
-                    .certificates();
+            return PemContent.read(PemSource.text("the context", context.text())).certificates().stream()
+                    .map(X509Certificate::getPublicKey)
+                    .toList();
         } catch (IOException damaged) {
             return List.of();
         }

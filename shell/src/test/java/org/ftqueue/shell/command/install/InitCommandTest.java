@@ -117,6 +117,19 @@ class InitCommandTest {
     }
 
     @Test
+    void aRenewedCaExtendsAllCertificates() throws IOException {
+        operator.init("a");
+        operator.install("n1", "a");
+        Instant before = operator.bundle("n1").identity().end();
+
+        operator.ftq("cert renew ~/prod/certs/authority.pem --days 7300");
+        operator.ftq("init prod --out ~/prod");
+        operator.install("n1", "a");
+
+        assertThat(operator.bundle("n1").identity().end()).isAfter(before.plus(Duration.ofDays(3_600)));
+    }
+
+    @Test
     void aNewHostGetsANewIdAndOnlyJoins() throws IOException {
         operator.init("a,b,c");
 
