@@ -7,7 +7,7 @@ import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
 
 /**
- * The reply to {@link ClientFrame.AskBackups}; {@code docs/reference/protocol.md} has its bytes.
+ * The reply to {@link ClientFrame.AskBackups}; a golden file has its bytes.
  *
  * @param recordedMillis for how long the node has recorded backups
  * @param lastMillis     how long ago a client completed a backup from this node; empty if none has in that time

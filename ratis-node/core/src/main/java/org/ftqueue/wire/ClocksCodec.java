@@ -9,7 +9,7 @@ import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.report.NodeClocks;
 
-/** The reply to {@link ClientFrame.AskClocks}; {@code docs/reference/protocol.md} has its bytes. */
+/** The reply to {@link ClientFrame.AskClocks}; a golden file has its bytes. */
 public final class ClocksCodec {
     private ClocksCodec() {}
 

@@ -5,7 +5,7 @@ import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.report.NodeDisk;
 
-/** The reply to {@link ClientFrame.AskDisk}; {@code docs/reference/protocol.md} has its bytes. */
+/** The reply to {@link ClientFrame.AskDisk}; a golden file has its bytes. */
 public final class DiskCodec {
     private DiskCodec() {}
 

@@ -5,7 +5,7 @@ import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
 
-/** The reply to {@link ClientFrame.AskLogEnd}; {@code docs/reference/protocol.md} has its bytes. */
+/** The reply to {@link ClientFrame.AskLogEnd}; a golden file has its bytes. */
 public final class LogEndCodec {
     private LogEndCodec() {}
 

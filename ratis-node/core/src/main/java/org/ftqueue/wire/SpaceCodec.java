@@ -10,7 +10,7 @@ import org.ftqueue.report.LargestQueues;
 import org.ftqueue.report.NodeSpace;
 import org.ftqueue.report.QueueSpace;
 
-/** The reply to {@link ClientFrame.AskSpace}; {@code docs/reference/protocol.md} has its bytes. */
+/** The reply to {@link ClientFrame.AskSpace}; a golden file has its bytes. */
 public final class SpaceCodec {
     private SpaceCodec() {}
 

@@ -5,7 +5,7 @@ import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.report.RaftTransport;
 
-/** The reply to {@link ClientFrame.AskTransport}; {@code docs/reference/protocol.md} has its bytes. */
+/** The reply to {@link ClientFrame.AskTransport}; a golden file has its bytes. */
 public final class TransportCodec {
     private TransportCodec() {}
 

@@ -7,7 +7,7 @@ import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.internal.wire.WireReader;
 import org.ftqueue.internal.wire.WireWriter;
 
-/** The reply to {@link ClientFrame.AskWorkers}; {@code docs/reference/protocol.md} has its bytes. */
+/** The reply to {@link ClientFrame.AskWorkers}; a golden file has its bytes. */
 public final class WorkerListCodec {
     /** With the rest of the answer, this fits a frame. */
     private static final int MOST_BYTES = 1_000_000;
