@@ -181,12 +181,13 @@ final class CsvJobs {
 
     private void readHeader(CsvRow header) {
         headerLine = header.line();
-        if (file.headerLine().isEmpty() && !file.hasKnownNames()) {
+        // Any cell can have the name of the group's column, so that name only confirms the first row.
+        if (file.headerLine().isEmpty() && (!file.hasKnownNames() || (file.rows() && hasTitle))) {
             throw file.ambiguous(
                     headerLine,
                     Excerpts.quote(String.join(", ", header.trimmed().cells()))
                             + " may be the header, a title or a job; add --header-line " + headerLine
-                            + " if it names the columns, that option with a later line, or --no-header");
+                            + " if it names the columns, that option with another line, or --no-header");
         }
         headerIsQuoted = !header.quoted().isEmpty();
         Set<String> seen = new HashSet<>();

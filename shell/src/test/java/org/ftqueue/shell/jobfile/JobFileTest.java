@@ -64,7 +64,14 @@ class JobFileTest {
                             .extracting(Job::options)
                             .containsExactly(
                                     PushOptions.NONE.inGroup(Label.of("acme")).delayedBy(5_000), PushOptions.NONE);
-                    assertThat(bodies(read(rows("group", null), saved)))
+                    assertThat(bodies(read(
+                                    rows(
+                                            null,
+                                            (int) title.chars()
+                                                            .filter(c -> c == '/')
+                                                            .count()
+                                                    + 1),
+                                    saved)))
                             .hasSize(2)
                             .endsWith("{\"ITEM\":\"7 €\",\"Group\":\"\",\"delay\":\"\"}");
                 }
@@ -141,10 +148,10 @@ class JobFileTest {
     }
 
     @Test
-    void theColumnOfTheGroupMarksTheHeader() throws IOException {
-        assertThat(bodies(read(TENANTS, "Orders,of today\nid,tenant\n1,acme\n")))
-                .containsExactly("{\"id\":\"1\",\"tenant\":\"acme\"}");
-        assertThat(remarks).singleElement().asString().contains("line 2 is the header");
+    void theColumnOfTheGroupConfirmsOnlyTheFirstRow() throws IOException {
+        assertThat(bodies(read(TENANTS, "id,tenant\n1,acme\n"))).containsExactly("{\"id\":\"1\",\"tenant\":\"acme\"}");
+        assertThatThrownBy(() -> read(TENANTS, "name,role\nann,owner\nbob,tenant\ncy,agent\n"))
+                .hasMessageContainingAll("f, line 3: 'bob, tenant' may be the header", "--header-line 3");
         assertThat(read(rows("column2", JobFile.NO_HEADER), "1,acme\n2,zeta\n"))
                 .extracting(job -> job.options().group().orElseThrow())
                 .containsExactly(Label.of("acme"), Label.of("zeta"));

@@ -37,7 +37,8 @@ final class FileOptions {
     @Option(
             names = "--header-line",
             paramLabel = "N",
-            description = "Line of the CSV header (default: the first with the name item, or that of --group-from).")
+            description =
+                    "Line of the CSV header (default: the first with the name item). --rows needs it, unless --group-from names a column of the first row.")
     private @Nullable Integer headerLine;
 
     @Option(
