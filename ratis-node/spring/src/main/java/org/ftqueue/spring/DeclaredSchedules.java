@@ -80,11 +80,18 @@ final class DeclaredSchedules {
             atStart = list();
         }
         ScheduleInfo stored = atStart.get(bean.name());
-        declarations.declare(stored != null && stored.fromFile() ? bean : confirmed(bean));
+        boolean isStored = stored != null
+                && (isFrom(bean, markOf(stored)) || stored.definition().equals(bean));
+        try {
+            declarations.declare(stored != null && stored.fromFile() ? bean : confirmed(bean));
+        } catch (RejectedException e) {
+            // Only the confirmation is missing then, and the rounds renew that.
+            if (e.reason() != Reason.NO_SPACE || !isStored) {
+                throw e;
+            }
+        }
         declared.put(bean.name(), bean);
-        if (stored != null
-                && !isFrom(bean, markOf(stored))
-                && !stored.definition().equals(bean)) {
+        if (stored != null && !isStored) {
             LOG.info("the application has replaced a schedule that differed: " + bean);
         }
     }
@@ -106,7 +113,7 @@ final class DeclaredSchedules {
             if (allStored) {
                 stored.values().forEach(this::removeIfAbandoned);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             if ((!beans.isEmpty() || !seen.isEmpty()) && !Thread.currentThread().isInterrupted()) {
                 LOG.warn("the schedules cannot be updated, which is tried again: " + e.getMessage());
             }

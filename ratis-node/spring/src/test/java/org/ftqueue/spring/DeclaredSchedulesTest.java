@@ -26,7 +26,7 @@ class DeclaredSchedulesTest {
     private static final Timetable HOURLY = Timetable.cron("@hourly", "UTC");
 
     private final InMemoryFtq ftq = new InMemoryFtq();
-    private final FtqClient client = ftq.client();
+    private FtqClient client = ftq.client();
 
     static class Reports {
         @FtqWorker("reports")
@@ -140,6 +140,19 @@ class DeclaredSchedulesTest {
         }
         rounds(7, old);
         assertThat(stored()).containsExactly("report=a");
+    }
+
+    @Test
+    void anInstanceRestartsWhileTheClusterIsFull() {
+        try (FullNode node = new FullNode("reports")) {
+            client = node.client();
+            start("shop", bean("report", "a"));
+            node.refuse(step -> step instanceof QueueCommand.AddSchedule);
+
+            start("shop", bean("report", "a"));
+
+            assertThat(stored()).containsExactly("report=a");
+        }
     }
 
     @Test
