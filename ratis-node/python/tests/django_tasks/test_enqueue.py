@@ -185,6 +185,17 @@ class EnqueueTest(WithQueues):
             transaction.on_commit(lambda: async_to_sync(add.aenqueue)("async"), robust=True)
         self.assertEqual(all_rows(), ["plain", "async"])
 
+    def test_a_commit_hook_uses_its_own_database(self):
+        for alias in connections:
+            PLACES["hook"](alias, partial(plain.enqueue, alias))
+            self.assertEqual(rows(alias), [alias])
+
+    def test_a_commit_hook_avoids_the_outbox_of_another_cluster(self):
+        backends = {"default": site.backend(), "other": site.backend(CONNECT="127.0.0.1:1", OUTBOX=True)}
+        with override_settings(TASKS=backends), mock.patch.dict(_options._shared, clear=True):
+            PLACES["hook"]("default", partial(add.enqueue, "ours"))
+        self.assertEqual((self.jobs(), all_rows()), ({"ours": 1}, []))
+
     def test_an_async_view_joins_the_transaction_around_it(self):
         async def view():
             await plain.aenqueue("async")

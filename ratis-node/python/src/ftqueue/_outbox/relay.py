@@ -228,7 +228,8 @@ class Relay:
         line = f"the outbox relay of {self._label} cannot move rows, and keeps trying: {failure}"
         if isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
             name = error.detail.identity if isinstance(error.detail, MissingRight) else "NAME"
-            grant = f"; run: ftq access grant {shlex.join([name, RIGHTS, label])}" if (label := self._transfer.label) else ""
+            remedy = "; unless another cluster uses this database, run: ftq access grant "
+            grant = remedy + shlex.join([name, RIGHTS, label]) if (label := self._transfer.label) else ""
             line = f"the outbox relay lacks rights on its queue, so it moves no rows: {error.hint}{grant}"
             level = logging.DEBUG if self._is_denied and not self._is_foreign else logging.ERROR
             self._is_denied, self._is_foreign, self._must_refresh = True, False, True

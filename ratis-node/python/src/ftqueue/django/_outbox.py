@@ -30,9 +30,11 @@ def connection_for(backend: Options, in_job: bool) -> Any:
     own = backend.outbox or DEFAULT_DB_ALIAS
     candidates = [each for each in connections.all(initialized_only=True) if _is_in_transaction(each, own)]
     if not candidates:
+        if in_job or backend.outbox:
+            return None if in_job else connections[own]
         # The data of a hook has committed, so its task must outlast an outage. A job that fails there is retried.
-        is_row = not in_job and (backend.outbox or (_is_in_commit_hook() and is_supported(connections[own])))
-        return connections[own] if is_row else None
+        hooked = _connection_of_hook()
+        return hooked if hooked and is_supported(hooked) and backend.uses(hooked.alias) else None
     connection = min(candidates, key=lambda each: (_is_in_test_case(each), each.alias != own))
     if not is_supported(connection) or not backend.uses(connection.alias):
         raise ImproperlyConfigured(
@@ -67,14 +69,14 @@ def _is_in_transaction(connection: Any, own: str) -> bool:
     return bool(connection.in_atomic_block or (connection.alias == own and connection.connection and not connection.autocommit))
 
 
-def _is_in_commit_hook() -> bool:
-    """Django has no flag for that. Outside a transaction, `on_commit` itself calls the hook."""
+def _connection_of_hook() -> Any:
+    """Returns None outside a commit hook, for which Django has no flag. Without a transaction, `on_commit` calls the hook."""
     frame = inspect.currentframe()
     while frame := frame and frame.f_back:
         is_caller = frame.f_code.co_name in ("run_and_clear_commit_hooks", "on_commit")
-        if is_caller and isinstance(frame.f_locals.get("self"), BaseDatabaseWrapper):
-            return True
-    return False
+        if is_caller and isinstance(connection := frame.f_locals.get("self"), BaseDatabaseWrapper):
+            return connection
+    return None
 
 
 def _is_in_test_case(connection: Any) -> bool:

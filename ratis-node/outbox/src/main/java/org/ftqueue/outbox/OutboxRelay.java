@@ -410,8 +410,8 @@ public final class OutboxRelay implements AutoCloseable {
         return "the outbox relay lacks rights on its queue, so it moves no rows: "
                 + refusal.rejection().withoutStep().hint()
                 + table.lastCheckpointQueue()
-                        .map(label ->
-                                "; run: ftq access grant " + ShellWord.operands(identity, Ownership.RIGHTS, label))
+                        .map(label -> "; unless another cluster uses this database, run: ftq access grant "
+                                + ShellWord.operands(identity, Ownership.RIGHTS, label))
                         .orElse("");
     }
 

@@ -198,7 +198,9 @@ public class RelayRoleTest {
         assertThat(log).singleElement().satisfies(event -> {
             assertThat(event.getLevel()).isEqualTo(Level.SEVERE);
             assertThat(event.getMessage())
-                    .endsWith("run: ftq access grant shop read,push,take,declare " + Outbox.checkpointQueue(database));
+                    .endsWith(
+                            "unless another cluster uses this database, run: ftq access grant shop read,push,take,declare "
+                                    + Outbox.checkpointQueue(database));
         });
         missing.clear();
         pass(5_000);
