@@ -14,6 +14,7 @@ import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.internal.wire.queue.ScheduleOps;
+import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
