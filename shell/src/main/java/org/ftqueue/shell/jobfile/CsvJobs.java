@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.records.Job;
 import org.ftqueue.records.JobBuilder;
 import org.ftqueue.records.RecordField;
@@ -102,6 +103,7 @@ final class CsvJobs {
                 : Decoration.of(row, names, first, last);
         if (odd.isEmpty()) {
             checkQuotes(row);
+            checkSpaces(row);
             jobs.accept(job(unescaped(padded ? row.trimmed() : row)));
         } else if (first
                 && odd.get() == Decoration.RULE
@@ -136,6 +138,22 @@ final class CsvJobs {
                         "the quotes in column " + (column + 1) + " may enclose "
                                 + (mayBeRows ? "one cell of several lines" : "the cell")
                                 + ", or be text; add --quotes on for the file of a spreadsheet, or --quotes off to keep each quote");
+            }
+        }
+    }
+
+    /** The separator includes a space if the header has one after each. A row without it would be split in other places. */
+    private void checkSpaces(CsvRow row) {
+        String bare = layout.separator().substring(0, 1);
+        for (int column = 0;
+                !bare.equals(layout.separator()) && column < row.cells().size();
+                column++) {
+            if (row.cells().get(column).contains(bare) && !row.quoted().contains(column)) {
+                throw file.ambiguous(
+                        row.line(),
+                        "the header has a space after each separator, and column " + (column + 1)
+                                + " has a separator without one; quote that cell if it is text, or else add --separator "
+                                + (bare.equals("\t") ? "tab" : ShellWord.of(bare)));
             }
         }
     }
