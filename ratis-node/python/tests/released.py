@@ -26,7 +26,7 @@ def unlisted_breaks(name: str, now: dict[str, str]) -> list[str]:
 
 def unlisted(broken: list[str], change_log: str, version: str) -> list[str]:
     """Returns the broken names that the version's section "Breaks" lacks, by the rule of ChangeLog.java."""
-    section = change_log.partition(f"## {version}")[2].partition("\n## ")[0].partition("### Breaks\n")[2].partition("\n#")[0]
+    section = change_log.partition(f"## {version}")[2].partition("\n## ")[0].partition("### Breaks\n")[2].partition("\n### ")[0]
     spans = tuple(_spaced(span) for span in re.findall(r"`([^`]+)`", section))
     listed = tuple(_spaced(name) for name in broken if _spaced(name).endswith(spans))
     return [name for name in broken if not _spaced(name).startswith(listed)]

@@ -36,7 +36,7 @@ record ChangeLog(List<String> spans) {
     }
 
     static ChangeLog of(String text, String version) {
-        String breaks = between(between(text, "## " + version + "\n", "\n## "), "### Breaks\n", "\n#");
+        String breaks = between(between(text, "## " + version + "\n", "\n## "), "### Breaks\n", "\n### ");
         return new ChangeLog(
                 SPAN.matcher(breaks).results().map(span -> spaced(span.group())).toList());
     }
