@@ -238,6 +238,11 @@
                     <replacestring from="[architecture](ratis-node/README.md), " to=""/>
                     <replacestring from="export PYTHONPATH=$PWD/ratis-node/python/src" to="pip install python/ftqueue-*.whl"/>
                     <replacestring from="shell/ftq" to="bin/ftq"/>
+                    <replacestring from="Maven 3.8.7 or later, and Linux or macOS. In a fresh clone" to="and Linux or macOS. In this directory"/>
+                    <replacestring from="# builds, " to="# "/>
+                    <linecontains negate="true">
+                      <contains value="mvn verify"/>
+                    </linecontains>
                   </filterchain>
                 </copy>
                 <copy todir="${project.build.directory}/packaging/manual/docs" overwrite="true">

@@ -59,7 +59,7 @@ class DistributionArchiveIT {
 
         assertThat(readme)
                 .contains("bin/ftq local start")
-                .doesNotContain("shell/ftq", "ratis-node/docs", "ratis-node/python");
+                .doesNotContain("shell/ftq", "ratis-node/docs", "ratis-node/python", "fresh clone", "mvn ");
     }
 
     @Test

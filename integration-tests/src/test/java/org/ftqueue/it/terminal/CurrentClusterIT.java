@@ -31,7 +31,7 @@ class CurrentClusterIT {
         try {
             assertThat(started.err())
                     .startsWith("commands now go to two (" + two + ")\nconsole: http://127.0.0.1:")
-                    .contains("/ ('ftq console --dir " + two + "' prints addresses that also show items)\n")
+                    .contains("/ ('ftq console --dir " + two + "' prints addresses that also show jobs)\n")
                     .matches("(?s).*\nsqs: http://127.0.0.1:[0-9]+\n");
             other.run("queue", "create", "of-two");
 

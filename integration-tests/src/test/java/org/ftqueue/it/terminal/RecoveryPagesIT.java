@@ -87,7 +87,7 @@ class RecoveryPagesIT {
         ftq = new InProcessFtq(UserEnvironment.at(home).with("FTQ_CONNECT", NodeAddress.join(cluster.addresses())));
         follower = cluster.followers().get(0);
         instead.put("n2", follower.value());
-        instead.put("/var/lib/ftqueue-backups/BEFORE.ftqb", home + "/before.ftqb");
+        instead.put("/srv/backups/BEFORE.ftqb", home + "/before.ftqb");
         instead.put("/var/lib/ftqueue", cluster.dataOf(follower).getParent().toString());
         instead.put("/var/tmp", home.toString());
         instead.put("/etc/ftqueue/cluster.yaml", cluster.file().toString());

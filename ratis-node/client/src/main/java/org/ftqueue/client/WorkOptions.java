@@ -63,7 +63,7 @@ public record WorkOptions(
             throw new IllegalArgumentException("a worker's lease lasts 1 second to 7 days");
         }
         if (limit.toMillis() < 1) {
-            throw new IllegalArgumentException("the time limit of a handler must be at least 1 ms");
+            throw new IllegalArgumentException("the timeout of a job must be at least 1 ms");
         }
         if (firstDelay.isNegative() || longestDelay.compareTo(firstDelay) < 0) {
             throw new IllegalArgumentException(

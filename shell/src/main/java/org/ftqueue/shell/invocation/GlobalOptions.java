@@ -109,7 +109,8 @@ public final class GlobalOptions {
             paramLabel = "DURATION",
             converter = Positive.class,
             scope = ScopeType.INHERIT,
-            description = "Timeout, including retries, such as 500ms or 2m (default: 10s, or 3s with --only).")
+            description =
+                    "Limit for a request, including retries, such as 500ms or 2m (default: 10s, or 3s with --only).")
     private Duration deadline;
 
     @Option(

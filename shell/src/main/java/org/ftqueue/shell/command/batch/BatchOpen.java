@@ -43,7 +43,7 @@ final class BatchOpen extends ShellCommand {
             arity = "2",
             paramLabel = "LABEL JOB",
             hideParamSyntax = true,
-            description = "The follow-up: its queue, which must exist, and its job of at most 16 KiB.")
+            description = "The follow-up: its queue, which must exist, and its body of at most 16 KiB.")
     private List<String> then = List.of();
 
     @Option(

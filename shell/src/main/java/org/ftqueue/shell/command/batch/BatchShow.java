@@ -20,8 +20,8 @@ import picocli.CommandLine.Mixin;
             "Show the progress of a batch.",
             "It is open, closed, blocked (by failed members, its time limit or a rejected follow-up) or finished.",
             "In the bar, # is done, x has failed and . is pending.",
-            "--wait returns when the batch is finished. If failed members or its time limit block it, and at the",
-            "timeout, it shows the batch and exits with code 3.",
+            "--wait returns when the batch is finished. If failed members or its time limit block it, or the wait",
+            "ends first, it shows the batch and exits with code 3.",
             "Plain output has five columns, separated by tabs: name, state, pending, done, failed."
         },
         footer = {

@@ -174,7 +174,7 @@ final class LocalStart extends ShellCommand implements Trait.StartsTemporary {
                 .flatMap(member -> member.endpoints().flatMap(Endpoints::http).stream())
                 .findFirst()
                 .map(address -> "console: " + (cluster.hasTls() ? "https://" : "http://") + address
-                        + "/ ('ftq console' prints addresses that also show items)");
+                        + "/ ('ftq console' prints addresses that also show jobs)");
     }
 
     private LocalCluster openOrCreate(Path path, Invocation shell) throws IOException {

@@ -75,7 +75,7 @@ public final class LogCommands extends CommandGroup {
             description = {
                 "Show the log entries, with their clients and requests, in the order that every node applies them.",
                 "If the log is damaged, prints the position of the damage and exits with code 7.",
-                "Passwords are never shown; jobs and messages only with --payload.",
+                "Passwords are never shown; the bodies of jobs and messages only with --payload.",
                 "Plain output has four columns, separated by tabs: index, term, kind, what."
             },
             footer = {
@@ -122,7 +122,7 @@ public final class LogCommands extends CommandGroup {
                 description = "Number of entries to show (default: 100).")
         private int count;
 
-        @Option(names = "--payload", description = "Show jobs and messages, too.")
+        @Option(names = "--payload", description = "Show the bodies of jobs and messages, too.")
         private boolean payload;
 
         @Override

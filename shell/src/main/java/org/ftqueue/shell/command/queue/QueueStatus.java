@@ -39,7 +39,7 @@ import picocli.CommandLine.Mixin;
             "and 'waits' how its group does.",
             "Done and cancelled jobs need 'ftq queue set --keep-done'; one with a result is kept for a day.",
             "--wait shows a progress bar on a terminal. It returns with exit code 0 when the job is done, dead",
-            "or cancelled; at the timeout it shows the job, with exit code 3.",
+            "or cancelled; if the wait ends first, it shows the job, with exit code 3.",
             "Exit code 1 if the id was never given (NO_SUCH_ITEM), or the job is no longer kept (ITEM_GONE).",
             "Plain output has three columns, separated by tabs: id, state, result."
         },

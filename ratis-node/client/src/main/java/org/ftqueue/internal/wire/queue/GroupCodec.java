@@ -23,7 +23,7 @@ public final class GroupCodec {
     /** The override of the limit on leased items. */
     public static final OptionRow MAX_LEASED = OptionRow.of(1, Level.FIFTH, "maxLeased", "max leased", Kind.COUNT)
             .atMost(QueueCommand.MAX_UNREADY)
-            .flag("--max-leased", "Maximum number of leased items of this group; none for no limit.");
+            .flag("--max-leased", "Maximum number of leased jobs of this group; none for no limit.");
 
     /** The override of the rate. */
     public static final OptionRow RATE = OptionRow.of(2, Level.FIFTH, "rate", "rate", Kind.RATE)
