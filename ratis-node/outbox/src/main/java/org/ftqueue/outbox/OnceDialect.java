@@ -85,11 +85,6 @@ enum OnceDialect {
         return this == POSTGRESQL || this == MYSQL;
     }
 
-    /** Returns whether another transaction has changed a row since this one began. A new transaction need not wait. */
-    static boolean isOutdated(SQLException failure) {
-        return "40001".equals(failure.getSQLState()) || failure.getErrorCode() == MARIADB_RECORD_CHANGED;
-    }
-
     /** Returns whether this is a timeout, a deadlock or a serialization failure. */
     boolean isContention(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());

@@ -156,11 +156,6 @@ public final class ItemCodec {
             return endHead(writeFieldsTo(out), attributeBytes, bodyBytes);
         }
 
-        /** As {@link #writeTo}, for a member of a batch. */
-        public WireWriter writeAsMember(WireWriter out, int bodyBytes, Label batch) {
-            return writeWith(out, bodyBytes, batch, CheckpointField.NONE);
-        }
-
         /** As {@link #writeTo}, for an item that may have checkpoints; the batch is null unless it is a member of one. */
         public WireWriter writeWith(WireWriter out, int bodyBytes, @Nullable Label batch, CheckpointField checkpoints) {
             writeFieldsTo(out);
