@@ -136,7 +136,7 @@ class TlsTest(WithNodes):
     def test_a_worker_gives_its_item_back_uncounted_before_its_certificate_expires(self):
         expiry = resolve().tls.expiry()
         self.assertAlmostEqual(
-            (resolve(self.address, certificate=self.certs / "ann.pem").tls.expiry() - time.time()) / 86400, 365, 0
+            (resolve(self.address, certificate=self.certs / "ann.pem").tls.expiry() - time.time()) / 86400, 3650, 0
         )
         self.client.push(self.jobs, "a")
 

@@ -76,6 +76,8 @@ class WatchingFilesTest {
                 .isNotEmpty()
                 .doesNotHaveDuplicates()
                 .isSubsetOf(alerts)
-                .containsAll(alerts.stream().filter(alert -> alert.endsWith(", critical")).toList());
+                .containsAll(alerts.stream()
+                        .filter(alert -> alert.endsWith(", critical"))
+                        .toList());
     }
 }

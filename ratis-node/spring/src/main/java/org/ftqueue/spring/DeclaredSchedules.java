@@ -55,7 +55,7 @@ final class DeclaredSchedules {
     /** A schedule's mark, and for how many rounds it has not changed. */
     private record Seen(String mark, int rounds) {
         String application() {
-            return mark.replaceFirst("\\S+ \\S+ ", "");
+            return mark.replaceFirst("^\\S+ \\S+ ", "");
         }
     }
 

@@ -3,6 +3,7 @@ package org.ftqueue.shell.invocation;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.ftqueue.shell.environment.OptionNames;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 

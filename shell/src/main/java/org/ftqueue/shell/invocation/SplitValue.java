@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.ftqueue.internal.text.Durations;
+import org.ftqueue.shell.environment.OptionNames;
 import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.text.Sizes;
 import org.ftqueue.text.Unit;

@@ -1,4 +1,4 @@
-package org.ftqueue.shell.invocation;
+package org.ftqueue.shell.environment;
 
 import java.util.Arrays;
 import picocli.CommandLine.Model.OptionSpec;
