@@ -12,7 +12,11 @@ class WorkerSimulationTest {
     void eachSeedPasses() {
         // Seed 6: the listener heard events after the worker's end.
         // Seed 3638360666: a time without a leader used up the client's sessions.
-        SimulatedSeeds.check(JavaWorkers::new, Tier.sized(40, 2_000), LongStream.of(6, 3_638_360_666L));
+        // Seeds 4117536151 and 4117536643: a take and an acknowledgement outlast the deadline behind a large request.
+        SimulatedSeeds.check(
+                JavaWorkers::new,
+                Tier.sized(40, 2_000),
+                LongStream.of(6, 3_638_360_666L, 4_117_536_151L, 4_117_536_643L));
     }
 
     @Test
