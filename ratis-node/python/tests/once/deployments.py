@@ -15,7 +15,7 @@ from ftqueue import testing
 from ftqueue._outbox import relay
 from ftqueue._worker import _presence
 from ftqueue._worker._once import known
-from tests import LIMIT
+from tests import LIMIT, eventually
 
 
 class DeploymentCases:
@@ -72,6 +72,10 @@ class DeploymentCases:
             self.client.work(self.jobs, handler, count=1, processes=1, backoff=(0.001, 0.001))
         return job
 
+    def has_no_rows(self):
+        with self.engine.connect() as connection:
+            return not connection.exec_driver_sql("SELECT id FROM ftq_outbox").all()
+
     def outcome(self):
         found = sorted(self.sql("SELECT number FROM bills")), [int(each.body) for each in self.client.items(self.mail)]
         self.assertEqual(list(self.client.items(self.jobs)), [])
@@ -123,6 +127,9 @@ class DeploymentCases:
             self.client.work(self.jobs, self.bill, until_empty=True, **options)
             self.client.push(self.jobs, "")
         self.client.work(self.jobs, self.bill, count=1, **options)
+        if killed_after == 9:
+            # That run had no call of once left, so its worker may have ended before its relay reached the database.
+            eventually(lambda: self.client.work(self.jobs, self.bill, until_empty=True) or self.has_no_rows())
         self.assertEqual([*outcomes, self.outcome()], 3 * [(list(range(10)), list(range(10)))])
 
     def switch_inside(self, statement, tenant_has_table, fails_first=False, key=None, deliveries=2):
