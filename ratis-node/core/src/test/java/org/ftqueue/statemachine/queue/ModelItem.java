@@ -75,6 +75,9 @@ final class ModelItem {
     /** Its unique key, until it is delivered, moves or expires. */
     Optional<Label> unique = Optional.empty();
 
+    /** Stays true when the key is freed. */
+    boolean pushedWithUniqueKey;
+
     /** The id of its batch, which may have ended; 0 for none. */
     int batch;
 
@@ -180,6 +183,7 @@ final class ModelItem {
         copy.origin = origin;
         copy.originIsCounted = originIsCounted;
         copy.unique = unique;
+        copy.pushedWithUniqueKey = pushedWithUniqueKey;
         return copy;
     }
 }

@@ -73,7 +73,7 @@ final class ModelQueue {
         return !limited
                 && item.delivery == 0
                 && item.group.isEmpty()
-                && item.unique.isEmpty()
+                && !item.pushedWithUniqueKey
                 && item.expiresNanos == ModelItem.NEVER;
     }
 

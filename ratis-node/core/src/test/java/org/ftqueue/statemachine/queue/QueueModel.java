@@ -380,6 +380,7 @@ public final class QueueModel {
             item.ttlNanos = TimeUnit.MILLISECONDS.toNanos(options.ttlMillis());
             item.group = options.group();
             item.unique = options.unique();
+            item.pushedWithUniqueKey = item.unique.isPresent();
             item.scheduled = state.level.isAtLeast(Level.NINTH)
                     && item.group.isPresent()
                     && Optional.ofNullable(options.attributes().values().get(ScheduleDefinition.NAME_ATTRIBUTE))
