@@ -83,6 +83,18 @@ class CiScriptsTest {
         assertThat(run(1, ".ci/release --missing")).isEqualTo(".ci/release cluster  # classes: 2\n.ci/release kept\n");
     }
 
+    @Test
+    void aFaultRunIsRepeatedForTheProductAndNotForTheSourcesOfTests() throws Exception {
+        write(".ci/slices", "kills faults --kinds kill-all");
+        write("integration-tests/faults", "#!/bin/bash");
+        run(0, "chmod +x integration-tests/faults && .ci/release kills");
+
+        write(TESTS + "Votes.java", "changed");
+        assertThat(run(1, ".ci/release --missing")).doesNotContain("kills");
+        write(RAFT, "changed");
+        assertThat(run(1, ".ci/release --missing")).contains(".ci/release kills");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "run lab, is no suite; choose from: cluster",
