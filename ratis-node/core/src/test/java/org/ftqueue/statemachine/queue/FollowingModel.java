@@ -19,6 +19,7 @@ import org.ftqueue.api.GroupCommand.MoveGroup;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
@@ -109,7 +110,12 @@ public final class FollowingModel {
     public void apply(QueueCommand command, Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied) {
             model.beginCommand(command);
-            RandomCommands.forEachStep(command, applied.reply(), this::applyStep);
+            if (command instanceof JobCommand.IfUnchanged guarded && guarded.command() instanceof QueueCommand.OnIds) {
+                // Its only step would also act on the jobs that have changed.
+                applyStep(command, applied.reply());
+            } else {
+                RandomCommands.forEachStep(command, applied.reply(), this::applyStep);
+            }
             model.endCommand();
             return;
         }
