@@ -37,7 +37,8 @@ class CiScriptsTest {
         write(RAFT, "");
         write(TESTS + "DisksIT.java", "@Tag(\"full\")");
         write(TESTS + "VotesIT.java", "Votes");
-        write(TESTS + "Votes.java", "Tier." + "sized");
+        write(TESTS + "Votes.java", "Ballots Tier." + "sized");
+        write(TESTS + "Ballots.java", "");
         write(TESTS + "ShortIT.java", "");
         write(TESTS + "ClocksIT.java", "@Tag(\"full\") \"ticks.md\"");
         write("pom.xml", "  <version>1.0</version>");
@@ -77,6 +78,9 @@ class CiScriptsTest {
         assertThat(run(0, ".ci/release")).contains("DisksIT").doesNotContain("VotesIT", "ClocksIT");
         assertThat(run(0, "echo hunt 1.0 >>.ci/passed && .ci/release --missing"))
                 .isEqualTo("nothing is missing\n");
+
+        write(TESTS + "Ballots.java", "changed");
+        assertThat(run(1, ".ci/release --missing")).isEqualTo(".ci/release cluster  # classes: 1\n.ci/release kept\n");
 
         write(RAFT, "changed");
         run(0, ".ci/release -Dftq.size=small");
