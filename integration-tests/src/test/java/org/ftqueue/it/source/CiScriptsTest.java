@@ -41,6 +41,7 @@ class CiScriptsTest {
         write(TESTS + "Ballots.java", "");
         write(TESTS + "ShortIT.java", "");
         write(TESTS + "ClocksIT.java", "@Tag(\"full\") \"ticks.md\"");
+        write(TESTS + "ChatIT.java", "@Tag(\"full\")");
         write("pom.xml", "  <version>1.0</version>");
         write(".gitignore", "target/");
         write("target/bin/mvn", "#!/bin/bash\n" + MAVEN);
@@ -81,6 +82,10 @@ class CiScriptsTest {
 
         write(TESTS + "Ballots.java", "changed");
         assertThat(run(1, ".ci/release --missing")).isEqualTo(".ci/release cluster  # classes: 1\n.ci/release kept\n");
+
+        write("ratis-node/docs/ticks.md", "changed");
+        assertThat(run(1, ".ci/release --missing")).contains("labs  # classes: 1");
+        assertThat(run(0, ".ci/release labs")).contains("ClocksIT").doesNotContain("ChatIT");
 
         write(RAFT, "changed");
         run(0, ".ci/release -Dftq.size=small");
