@@ -113,7 +113,8 @@ class RestoreDrillIT {
         }
         Files.writeString(Files.createDirectories(root.resolve("etc/ftqueue")).resolve("cluster.yaml"), config);
         String file = " --config /etc/ftqueue/cluster.yaml";
-        for (String command : List.of("init" + file, "node" + file, "client admin", "client ann", "client worker")) {
+        for (String command :
+                List.of("init" + file, "node" + file, "client admin", "client ann --days 365", "client worker")) {
             new InProcessFtq(UserEnvironment.at(root))
                     .done(local("cert " + command + " --dir /etc/ftqueue/certs").split(" ", -1));
         }

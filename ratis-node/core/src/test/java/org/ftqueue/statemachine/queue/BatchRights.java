@@ -20,6 +20,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.JobCommand.Checkpoint;
+import org.ftqueue.api.JobCommand.RememberedPush;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
@@ -32,6 +33,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.internal.wire.queue.BatchCodec;
+import org.ftqueue.internal.wire.queue.CallOps;
 import org.ftqueue.internal.wire.queue.ItemCodec;
 import org.ftqueue.internal.wire.queue.QueueOps;
 
@@ -69,14 +71,19 @@ final class BatchRights {
     }
 
     /**
-     * Returns whether the command had to be denied for a member that it adds. That right is checked last: another rejection, or a key that
-     * was stored before, may come first.
+     * Returns whether the command had to be denied for a member that it adds. That right is checked last: another rejection, a key that
+     * was stored before, or a call that its job remembers may come first.
      */
     boolean forbidsMembers(Identity caller, QueueCommand command, Outcome outcome) {
         List<Label> ofWorker = QueueOps.steps(command).stream()
                 .filter(step -> QueueModel.acknowledges(step) || step instanceof Checkpoint)
                 .flatMap(step -> batchOf(((QueueCommand.Settlement) step).lease()).stream())
                 .toList();
+        if (command instanceof RememberedPush
+                && outcome instanceof Outcome.Applied applied
+                && CallOps.PUSH_REMEMBERED.decodeReply(applied.reply()).skipped()) {
+            return false;
+        }
         List<PushOptions> forbidden = RandomJobs.pushesIn(command)
                 .map(QueueCommand.Push::options)
                 .filter(options -> options.batch().stream()
