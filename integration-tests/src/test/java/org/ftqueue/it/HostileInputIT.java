@@ -18,6 +18,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.protocol.ChatMessage;
@@ -38,8 +39,11 @@ class HostileInputIT {
     private static final double MEMORY_BYTES_FOR_GOOD = 16 << 20;
     private static final Watcher.Answer OK = new Watcher.Answer(200, "ok\n");
 
+    /** On loopback, the check of its user delays each of thousands of connections by a reading of all sockets. Hosts have no such check. */
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
+    static final Scenario SCENARIO = Tier.sized(false, true)
+            ? Scenario.on(ClusterSpec.ofThree().withElectionTimeout(1_000).with(ClusterSpec.Own.HOST))
+            : Scenario.on(SharedCluster.PROCESSES);
 
     private static int tests;
 
