@@ -95,11 +95,11 @@ class LoadBalancerIT {
             queue destroy moved
             qCreate 7
             qId 7
-            qPush 5 42
-            qTop 5
-            qSize 5
-            qPop 5
-            qDestroy 5
+            qPush 6 42
+            qTop 6
+            qSize 6
+            qPop 6
+            qDestroy 6
             queue create shared
             queue set shared --fair on
             group set shared ann --priority 1

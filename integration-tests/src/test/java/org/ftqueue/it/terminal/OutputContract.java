@@ -339,13 +339,13 @@ final class OutputContract {
         String authority = "cert init --cluster local --force";
         return Stream.of(
                 certificate("cert init", "--cluster local --force", "authority.pem\tauthority [0-9a-f]{6}\t3650\n"),
-                certificate("cert node", "n1 --host a.example --force", "n1.pem\tn1\t365\n")
+                certificate("cert node", "n1 --host a.example --force", "n1.pem\tn1\t3650\n")
                         .after(authority),
-                certificate("cert client", "billing --force", "billing.pem\tbilling\t365\n")
+                certificate("cert client", "billing --force", "billing.pem\tbilling\t3650\n")
                         .after(authority),
-                certificate("cert show", "{dir}/n1.pem", "n1.pem\tn1\t365\n.*authority.*\n")
+                certificate("cert show", "{dir}/n1.pem", "n1.pem\tn1\t3650\n.*authority.*\n")
                         .after(authority, "cert node n1 --force"),
-                certificate("cert renew", "{dir}/n1.pem", "n1.pem\tn1\t365\n")
+                certificate("cert renew", "{dir}/n1.pem", "n1.pem\tn1\t3650\n")
                         .after(authority, "cert node n1 --force"));
     }
 
