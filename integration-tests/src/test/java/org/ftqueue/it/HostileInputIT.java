@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.Tier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Malformed input costs whoever sends it an error, and nobody else anything. */
+@NeedsRoot
 @Timeout(Waits.TEST_SECONDS)
 class HostileInputIT {
     private static final int INPUTS = Tier.sized(200, 5_000);
