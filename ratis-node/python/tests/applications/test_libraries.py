@@ -66,7 +66,8 @@ class FastApiTest(WithProject):
 
     def test_the_async_example_of_the_manual(self):
         page = (REPOSITORY / "ratis-node/docs/clients/tasks.md").read_text(encoding="utf-8")
-        example = page.split("```py\n")[4].partition("```")[0].replace("localhost:8000", self.variables["RECEIVER"])
+        example = page.partition("## Async tasks")[2].split("```py\n")[1].partition("```")[0]
+        example = example.replace("localhost:8000", self.variables["RECEIVER"])
         example = example.replace('cron="0 9 * * MON-FRI", zone="Europe/Berlin"', "every=1")
         self.write("shop.py", example.replace("tasks.task(", f"tasks.task(queue={self.queue!r}, "))
         self.command = WithProject.command
