@@ -41,7 +41,7 @@ class CiScriptsTest {
         write(TESTS + "Ballots.java", "");
         write(TESTS + "ShortIT.java", "");
         write(TESTS + "ClocksIT.java", "@Tag(\"full\") \"ticks.md\"");
-        write(TESTS + "ChatIT.java", "@Tag(\"full\")");
+        write(TESTS + "ChatIT.java", "@Tag(\"full\") -m unittest");
         write("pom.xml", "  <version>1.0</version>");
         write(".gitignore", "target/");
         write("target/bin/mvn", "#!/bin/bash\n" + MAVEN);
@@ -86,6 +86,8 @@ class CiScriptsTest {
         write("ratis-node/docs/ticks.md", "changed");
         assertThat(run(1, ".ci/release --missing")).contains("labs  # classes: 1");
         assertThat(run(0, ".ci/release labs")).contains("ClocksIT").doesNotContain("ChatIT");
+        write("tests/test_rooms.py", "changed");
+        assertThat(run(0, ".ci/release labs")).contains("ChatIT").doesNotContain("ClocksIT");
 
         write(RAFT, "changed");
         run(0, ".ci/release -Dftq.size=small");
