@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -124,9 +125,9 @@ class PostgresOutboxIT extends ServerOutboxCases {
     void aCopyOfTheDatabaseGetsItsOwnCheckpoint() throws Exception {
         try (InMemoryFtq ftq = new InMemoryFtq()) {
             ftq.create("jobs");
-            DataSource original = newDatabase("original", "template0");
+            PGSimpleDataSource original = newDatabase("original", "template0");
             pushWithoutDelete(original, ftq, "before the copy");
-            DataSource copy = newDatabase("copied", "original");
+            DataSource copy = newDatabase("copied", original.getDatabaseName());
             pushWithoutDelete(copy, ftq, "of the copy");
             pushWithoutDelete(original, ftq, "of the original");
             language().relay(copy, ftq.client()).flush();
@@ -236,7 +237,9 @@ class PostgresOutboxIT extends ServerOutboxCases {
         }
     }
 
-    private static PGSimpleDataSource newDatabase(String name, String template) throws SQLException {
+    /** The subclass can run on the same server, so each class has names of its own. */
+    private PGSimpleDataSource newDatabase(String prefix, String template) throws SQLException {
+        String name = prefix + "_" + getClass().getSimpleName().toLowerCase(Locale.ROOT);
         execute(pool, "CREATE DATABASE " + name + " TEMPLATE " + template);
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(postgres.url());
