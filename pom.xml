@@ -6,7 +6,7 @@
 
   <groupId>org.ftqueue</groupId>
   <artifactId>ftqueue</artifactId>
-  <version>0.10.0</version>
+  <version>0.11.0</version>
   <packaging>pom</packaging>
   <name>FTQueue</name>
   <description>A replicated queue and mailbox on Raft, with laboratories for distributed ordering.</description>

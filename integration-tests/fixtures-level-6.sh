@@ -135,7 +135,7 @@ leaveConverting() {
     echo "the conversion may have ended before the backup; give leaveConverting more items" >&2
     exit 1
   fi
-  ftq local start --nodes 1 --from converting.ftqb --dir converting >/dev/null
+  ftq local start --nodes 1 --from converting.ftqb $(hasLevel9 && echo --no-paused) --dir converting >/dev/null
   ftq --dir converting cluster verify -o json >"$work/digests-converting"
   ftq local stop --dir converting >/dev/null
   # The purge of a group ends only when all items have joined the turns.

@@ -15,7 +15,7 @@
 name: ftqueue
 
 x-ftq: &ftq
-  image: ftqueue:0.10.0
+  image: ftqueue:0.11.0
   pull_policy: never
 
 x-node: &node

@@ -38,7 +38,7 @@ spec:
             seccompProfile: {type: RuntimeDefault}
           containers:
             - name: backup
-              image: ftqueue:0.10.0
+              image: ftqueue:0.11.0
               command: [tini, --, bash, -c, 'exec ftq backup create /backups --keep 24 --deadline 2m -o json']
               env:
                 - {name: FTQ_CONNECT, value: 'ftqueue-client:7201'}

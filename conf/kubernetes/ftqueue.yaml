@@ -96,7 +96,7 @@ items:
           terminationGracePeriodSeconds: 60
           containers: &containers
             - name: node
-              image: ftqueue:0.10.0
+              image: ftqueue:0.11.0
               # A node that finds its volume empty waits to be added, unless it is the first start of all.
               command: [tini, --, bash, -c, 'exec ftq node start --config /etc/ftqueue/cluster.yaml --id "$NODE" "${FIRST_START:---join}"']
               env:

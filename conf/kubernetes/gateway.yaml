@@ -21,7 +21,7 @@ spec:
       initContainers:
         # With this restart policy, the gateway runs beside the application, and gets SIGTERM only after the application has exited.
         - name: gateway
-          image: ftqueue:0.10.0
+          image: ftqueue:0.11.0
           restartPolicy: Always
           # The gateway serves only its own user and the users that it is given. Give it the application's runAsUser.
           command: [tini, --, bash, -c, 'exec ftq sqs gateway --allow-user 1000']

@@ -19,7 +19,7 @@ items:
         seccompProfile: {type: RuntimeDefault}
       containers: &containers
         - name: recover
-          image: ftqueue:0.10.0
+          image: ftqueue:0.11.0
           command: [tini, --, sleep, infinity]
           workingDir: /var/lib/ftqueue
           # As much memory as a node has. The limit also fits a command with twice a node's heap.

@@ -26,7 +26,7 @@ items:
             seccompProfile: {type: RuntimeDefault}
           containers: &containers
             - name: restore
-              image: ftqueue:0.10.0
+              image: ftqueue:0.11.0
               command: [tini, --, bash, -c, 'exec ftq backup restore "/backups/$FILE" --config /etc/ftqueue/cluster.yaml --id "$NODE" $OPTIONS']
               env:
                 - name: FILE

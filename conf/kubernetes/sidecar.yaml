@@ -32,7 +32,7 @@ spec:
             - {name: FTQ_URL_SECRET, valueFrom: {secretKeyRef: {name: shop-route, key: secret}}}
       containers:
         - name: worker
-          image: ftqueue:0.10.0
+          image: ftqueue:0.11.0
           # Keep --parallel below PHP-FPM's pm.max_children, or puma's threads.
           command: [tini, --, bash, -c, 'exec ftq work pages --url http://127.0.0.1:3000/jobs --parallel 4 --timeout 1m --grace 95s']
           env:

@@ -22,7 +22,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: verify
-          image: ftqueue:0.10.0
+          image: ftqueue:0.11.0
           command:
             - tini
             - --

@@ -15,7 +15,7 @@
   <version>1</version>
 
   <properties>
-    <ftqueue.version>0.10.0</ftqueue.version>
+    <ftqueue.version>0.11.0</ftqueue.version>
     <!-- The unpacked tar file, or /usr/share/ftqueue. -->
     <ftqueue.home>${project.basedir}/../..</ftqueue.home>
     <!-- The logs of the tests go to target/surefire-reports. -->

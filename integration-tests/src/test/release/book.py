@@ -14,6 +14,9 @@ path, queue, end = sys.argv[1:]
 database = sqlite3.connect(path, check_same_thread=False)
 database.execute("CREATE TABLE IF NOT EXISTS bookings (queue TEXT, part TEXT)")
 ftqueue.create_once_table(database)
+if end != "finish":
+    # The last run repeats no push, so it needs no relay.
+    ftqueue.add_once_database(lambda: sqlite3.connect(path))
 stop = threading.Event()
 
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.ratis.util.ExitUtils;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
+import org.ftqueue.internal.env.Clock;
 import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
@@ -49,7 +50,7 @@ final class EmbeddedNode extends Process {
 
     private void run(ClusterConfig config, NodeId id, StartMode mode) {
         try {
-            FtqNode node = FtqNode.start(config, id, mode, this::write, this::halt);
+            FtqNode node = FtqNode.start(config, id, mode, this::write, Clock.system(), this::halt);
             write("node " + id + NodeStart.STARTED + "its ports are open");
             var unused = exitCode.thenRun(() -> DaemonThreads.start("stop-" + id, node::close));
             node.awaitStopped();

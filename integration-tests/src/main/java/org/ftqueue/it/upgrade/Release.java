@@ -17,10 +17,11 @@ public enum Release {
     V0_6_0(Level.SIXTH, "fca86d22d93c4663bf201eb668b2ae7467628d28"),
     V0_7_0(Level.SEVENTH, "a25a07e5b3d799184ebabe770d21e329be8dfa52"),
     V0_8_0(Level.SEVENTH, "808df6a5e8d27781d72f5998d80d3c14f34c3165"),
-    V0_9_0(Level.EIGHTH, "d00d53c0e124407025c11a06c6d02f2ae055c676");
+    V0_9_0(Level.EIGHTH, "d00d53c0e124407025c11a06c6d02f2ae055c676"),
+    V0_10_0(Level.NINTH, "3a78c51ff6d2e0e0ccb81ca57acc144707ae7255");
 
     /** The release before this version. */
-    public static final Release PREVIOUS = V0_9_0;
+    public static final Release PREVIOUS = V0_10_0;
 
     private final Level level;
     private final String commit;

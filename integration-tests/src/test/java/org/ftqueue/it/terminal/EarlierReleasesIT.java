@@ -39,6 +39,7 @@ import org.ftqueue.lab.causal.config.CausalConfigFile;
 import org.ftqueue.lab.causal.config.DataCentreConfig;
 import org.ftqueue.lab.causal.node.DataCentreNode;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What every earlier release has left opens, and everything is in it: each question about its files has the answer that the
  * release itself gave. {@code integration-tests/fixtures} lets a release leave files and answer.
  */
+@Tag("data")
 class EarlierReleasesIT extends RecordedClusters {
     private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
     private static final HttpClient HTTP =
@@ -60,10 +62,6 @@ class EarlierReleasesIT extends RecordedClusters {
         return releasesWith("left.zip");
     }
 
-    static Stream<Path> releasesWithWorkQueues() {
-        return releasesWith("secured.txt");
-    }
-
     static Stream<Path> releasesWithHaltFile() {
         return releasesWith("halted.txt");
     }
@@ -72,25 +70,21 @@ class EarlierReleasesIT extends RecordedClusters {
         return releasesWith("certificates.txt");
     }
 
-    /** The second tier takes only the last release. */
+    /** CI takes only the last release. */
     private static Stream<Path> releasesWith(String file) {
         List<Path> all = Releases.files(file).stream().map(Path::getParent).toList();
         return Tier.sized(all.stream().skip(all.size() - 1L), all.stream());
     }
 
-    static Stream<Arguments> backupsOfItemRecords() {
-        return Stream.of("records", "jobs", "tenants", "converting", "checkpoints", "serials")
+    static Stream<Arguments> backupsOfClusters() {
+        return Stream.of("secured", "records", "jobs", "tenants", "converting", "checkpoints", "serials")
                 .flatMap(cluster -> releasesWith(cluster + ".txt").map(release -> Arguments.of(release, cluster)));
     }
 
-    /** The second tier opens every cluster of the last release here. It opens the richest of each level to raise it. */
+    /** CI takes only those of the last release. */
     static Stream<Arguments> clusters() {
         Predicate<Arguments> ofLast = cluster -> ((Path) cluster.get()[0]).endsWith(Release.PREVIOUS.toString());
         return Tier.sized(allClusters().filter(ofLast), allClusters());
-    }
-
-    static Stream<Arguments> clustersToRaise() {
-        return Tier.sized(richestClusters(), allClusters());
     }
 
     private void repeat(Path release, String transcript, String directory) throws IOException {
@@ -192,7 +186,7 @@ class EarlierReleasesIT extends RecordedClusters {
 
     /** The first restart replays the raise from the log; the second loads a snapshot in the newest format. */
     @ParameterizedTest
-    @MethodSource("clustersToRaise")
+    @MethodSource("clusters")
     void aClusterIsRaisedToTheNewestLevelAndRestarts(Path release, String cluster) throws IOException {
         unpack(release);
         startCluster(cluster);
@@ -217,22 +211,16 @@ class EarlierReleasesIT extends RecordedClusters {
         assertThat(level(cluster)).isEqualTo(Level.NEWEST.number());
     }
 
-    /** The backup has the rights and keys, and no certificates. */
+    /** A backup has the rights and keys, and no certificates. */
     @ParameterizedTest
-    @MethodSource("releasesWithWorkQueues")
-    void aBackupWithAccessControlIsRestored(Path release) throws IOException {
-        unpack(release);
-        FileTree.copy(files.resolve("secured/certs"), Files.createDirectories(files.resolve("restored/certs")));
-        start("restored", "local", "--nodes 1 --tls --no-paused --from " + quoted("secured.ftqb"));
-        repeat(release, "secured", "restored");
-    }
-
-    @ParameterizedTest
-    @MethodSource("backupsOfItemRecords")
-    void aBackupOfItemRecordsIsRestored(Path release, String cluster) throws IOException {
+    @MethodSource("backupsOfClusters")
+    void aBackupOfEachKindOfDataIsRestored(Path release, String cluster) throws IOException {
         unpack(release);
         Path config = Files.createDirectories(files.resolve("restored")).resolve("cluster.yaml");
         ConfigPorts.renew(Files.copy(files.resolve(cluster).resolve("cluster.yaml"), config));
+        if (cluster.equals("secured")) {
+            FileTree.copy(files.resolve("secured/certs"), files.resolve("restored/certs"));
+        }
         ftq.done(
                 "backup",
                 "restore",

@@ -42,7 +42,7 @@ class InteractiveShellIT {
         TerminalSession shell = DESK.shell();
         DESK.awaitCurrentPrompt(shell, "");
         shell.type("version\r");
-        shell.awaitScreen("0.10.0");
+        shell.awaitScreen("0.11.0");
         DESK.awaitCurrentPrompt(shell, "");
         shell.type("statsu\r");
         shell.awaitScreen("ftq: 'ftq' has no command 'statsu'; did you mean 'status'?");
@@ -100,7 +100,7 @@ class InteractiveShellIT {
         DESK.cluster().followers().forEach(DESK.cluster()::pause);
         shell.type("version; queue push lonely second\r");
         // Ctrl-C while the line is still being typed would only clear it.
-        shell.awaitScreen("0.10.0");
+        shell.awaitScreen("0.11.0");
         Screen end = shell.pressUntil(CONTROL_C, "what became of it", screen -> screen.shows("its request id is"));
         assertThat(end.shows("ftq: interrupted; it may have happened or not")).isTrue();
         shell.awaitCursorAfter("(no quorum)> ");
@@ -155,7 +155,7 @@ class InteractiveShellIT {
         shell.pressUntil(
                 CONTROL_C, "the prompt", screen -> screen.beforeCursor().matches("ftq:it .*> "));
         shell.type("version\r");
-        shell.awaitScreen("0.10.0");
+        shell.awaitScreen("0.11.0");
     }
 
     @Test
@@ -236,7 +236,7 @@ class InteractiveShellIT {
         shell.awaitScreen("follower");
         DESK.awaitPrompt(shell);
         shell.type("watch 1h version\r");
-        shell.await("the first run", screen -> screen.lines().contains("0.10.0"));
+        shell.await("the first run", screen -> screen.lines().contains("0.11.0"));
         shell.type(CONTROL_C);
         DESK.awaitPrompt(shell);
         shell.type("exit\r");

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.ftqueue.admin.NodeProbe;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfig;
@@ -21,6 +23,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.env.Clock;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.protocol.Json;
@@ -40,7 +43,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** Unpacks the files that a release has left, and runs their nodes in this JVM. */
+/**
+ * Unpacks the files that a release has left, and runs their nodes in this JVM. Their time of day goes on where the recording ended, since
+ * the age of the files would count as an outage, and end delays.
+ */
 abstract class RecordedClusters {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path files;
@@ -48,6 +54,19 @@ abstract class RecordedClusters {
     final Deque<Runnable> ends = new ArrayDeque<>();
     InProcessFtq ftq;
     private FtqNode running;
+    private Clock clock;
+
+    private record Earlier(long byMillis) implements Clock {
+        @Override
+        public long monotonicNanos() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public long timeOfDayMillis() {
+            return System.currentTimeMillis() - byMillis;
+        }
+    }
 
     /** Each release with the directory of each cluster that it left; a transcript has the same name. */
     static Stream<Arguments> allClusters() {
@@ -98,6 +117,10 @@ abstract class RecordedClusters {
         try (FileSystem left = FileSystems.newFileSystem(release.resolve("left.zip"))) {
             FileTree.copy(left.getPath("/"), files);
         }
+        try (ZipFile left = new ZipFile(release.resolve("left.zip").toFile())) {
+            long endMillis = left.stream().mapToLong(ZipEntry::getTime).max().orElseThrow();
+            clock = new Earlier(System.currentTimeMillis() - endMillis);
+        }
     }
 
     String quoted(String name) {
@@ -141,7 +164,9 @@ abstract class RecordedClusters {
     void restartNode(String directory) {
         stopNode();
         ClusterConfig config = ClusterConfigFile.read(files.resolve(directory).resolve("cluster.yaml"));
-        running = FtqNode.start(config, config.nodes().get(0).id(), StartMode.REFUSE, line -> {});
+        running = FtqNode.start(config, config.nodes().get(0).id(), StartMode.REFUSE, line -> {}, clock, code -> {
+            throw new AssertionError("the node has halted with exit code " + code);
+        });
         succeed(directory, "queue limits --deadline 60s");
     }
 

@@ -27,7 +27,7 @@ class ReleasedReplicaTest {
     }
 
     static IntStream releasedLevels() {
-        return IntStream.rangeClosed(Level.SECOND.number(), Level.EIGHTH.number());
+        return IntStream.rangeClosed(Level.SECOND.number(), Level.NINTH.number());
     }
 
     @ParameterizedTest

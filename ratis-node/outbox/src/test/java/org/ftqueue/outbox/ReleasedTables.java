@@ -25,7 +25,8 @@ import org.ftqueue.testing.InMemoryFtq;
 
 /** The outbox tables that each release left, as SQL scripts with one row of each kind. Methods block. */
 final class ReleasedTables {
-    private static final List<String> RELEASES = List.of("0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0");
+    private static final List<String> RELEASES =
+            List.of("0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0");
     private static final List<String> SQLITE_RELEASES = List.of("0.10.0-sqlite");
     private static final Label BATCH = Label.of("import");
     private static final Label LATE_BATCH = Label.of("late");

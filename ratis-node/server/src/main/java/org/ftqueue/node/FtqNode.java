@@ -137,7 +137,7 @@ public final class FtqNode implements AutoCloseable {
      * @throws NodeStartException with one line for the operator
      */
     public static FtqNode start(ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting) {
-        return start(config, id, startMode, waiting, code -> {
+        return start(config, id, startMode, waiting, Clock.system(), code -> {
             LogOutput.standard().drain();
             Runtime.getRuntime().halt(code);
         });
@@ -146,11 +146,17 @@ public final class FtqNode implements AutoCloseable {
     /**
      * Starts a node that shares its JVM with a test.
      *
+     * @param machine stands in for the clock of the machine
      * @param exit gets the exit code if the node must halt, on any thread; it must not return normally
      */
     public static FtqNode start(
-            ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting, IntConsumer exit) {
-        MajorityClock clock = new MajorityClock(id, Clock.system());
+            ClusterConfig config,
+            NodeId id,
+            StartMode startMode,
+            Consumer<String> waiting,
+            Clock machine,
+            IntConsumer exit) {
+        MajorityClock clock = new MajorityClock(id, machine);
         NodeConfig self = config.node(id)
                 .orElseThrow(() -> new NodeStartException("the configuration has no node " + id + "; it has "
                         + config.nodes().stream()
