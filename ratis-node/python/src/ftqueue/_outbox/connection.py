@@ -178,7 +178,7 @@ class Connection:
                         self.close()
                     return work(self.found if self._driver and self.found else self._connect())
             except Exception as error:
-                if not re.match("database (table )?is locked", str(error)) or time.monotonic() > until:
+                if not _lost_a_lock(error) or time.monotonic() > until:
                     raise
             # Unlike SQLite's own wait, this lets a fork happen, and other greenlets run.
             time.sleep(0.002)
@@ -197,6 +197,11 @@ class Connection:
             if has_code(error, "42P01", 1146) or str(error).startswith("no such table"):
                 raise _no_tables() from error
             raise
+
+
+def _lost_a_lock(error: Exception) -> bool:
+    """Tells whether a lock timeout or a deadlock has undone the statement, so that it can run again."""
+    return has_code(error, "55P03", "40P01", 1205, 1213) or bool(re.match("database (table )?is locked", str(error)))
 
 
 def send(driver: Any, sql: str) -> tuple[list[Columns], int]:

@@ -72,6 +72,14 @@ class MySqlOutboxIT extends ServerOutboxCases {
         return pool;
     }
 
+    @Override
+    Locks locks() {
+        return new Locks(
+                "SET GLOBAL innodb_lock_wait_timeout = 1",
+                "SET GLOBAL innodb_lock_wait_timeout = DEFAULT",
+                "SELECT trx_id FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'");
+    }
+
     /** These also show that the other driver works. */
     @Nested
     class ReadableRows extends ReadableRowCases {

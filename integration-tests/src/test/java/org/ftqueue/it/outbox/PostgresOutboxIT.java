@@ -53,6 +53,14 @@ class PostgresOutboxIT extends ServerOutboxCases {
         return pool;
     }
 
+    @Override
+    Locks locks() {
+        return new Locks(
+                "ALTER DATABASE postgres SET lock_timeout = '50ms'",
+                "ALTER DATABASE postgres RESET lock_timeout",
+                "SELECT query_start FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
+    }
+
     @Nested
     class ReadableRows extends ReadableRowCases {
         @Override

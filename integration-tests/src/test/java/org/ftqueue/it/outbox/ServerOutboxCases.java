@@ -1,18 +1,23 @@
 package org.ftqueue.it.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.ftqueue.api.Item;
@@ -91,6 +96,43 @@ abstract class ServerOutboxCases extends OutboxCases {
             }
         }
     }
+
+    /** Another relay's delete holds the same locks as this transaction, for a moment. */
+    @Test
+    void aFlushOutlastsTheServersLockTimeout() throws Exception {
+        Locks locks = locks();
+        Sql.run(database(), locks.shortenTimeout());
+        try (InMemoryFtq ftq = new InMemoryFtq();
+                Connection other = unpooled().getConnection()) {
+            ftq.create("jobs");
+            Outbox.push(other, "jobs", "a");
+            other.setAutoCommit(false);
+            Sql.run(other, "SELECT id FROM ftq_outbox FOR UPDATE");
+            FutureTask<Boolean> flush = new FutureTask<>(() -> {
+                language().relay(unpooled(), ftq.client()).flush();
+                return true;
+            });
+            new Thread(flush).start();
+            Set<String> waits = new HashSet<>();
+            // MariaDB refreshes its list of transactions only if it was not read for 100 ms.
+            await().pollInterval(Duration.ofMillis(200)).until(() -> {
+                waits.addAll(Sql.run(database(), locks.listWaits()));
+                return waits.size() > 1 || flush.isDone();
+            });
+            other.commit();
+
+            flush.get();
+            assertThat(ftq.texts("jobs")).containsExactly("a");
+            assertThat(Sql.run(database(), "SELECT id FROM ftq_outbox")).isEmpty();
+        } finally {
+            Sql.run(database(), locks.resetTimeout());
+        }
+    }
+
+    /** Statements that set the lock timeout of new connections, and a query with a value for each statement that waits for a lock. */
+    record Locks(String shortenTimeout, String resetTimeout, String listWaits) {}
+
+    abstract Locks locks();
 
     private DataSource unpooled() {
         return ((HikariDataSource) database()).getDataSource();

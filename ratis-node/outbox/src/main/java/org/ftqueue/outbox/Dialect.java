@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The SQL that differs between the supported databases. */
@@ -28,6 +29,16 @@ enum Dialect {
             case "H2" -> H2;
             default ->
                 throw new SQLException("the outbox needs PostgreSQL, MySQL, MariaDB, SQLite or H2, not " + product);
+        };
+    }
+
+    /** Returns whether a server's lock timeout or a deadlock has undone the statement, so that it can run again. */
+    boolean hasLostLock(SQLException failure) {
+        return switch (this) {
+            case POSTGRESQL -> Set.of("55P03", "40P01").contains(String.valueOf(failure.getSQLState()));
+            case MYSQL -> Set.of(1205, 1213).contains(failure.getErrorCode());
+            // Their drivers wait for a lock themselves.
+            case SQLITE, H2 -> false;
         };
     }
 

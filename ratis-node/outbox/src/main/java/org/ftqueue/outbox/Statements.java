@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.ftqueue.internal.env.Clock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,8 @@ final class Statements {
 
     static final String NO_TABLES =
             "the database lacks ftq_outbox or ftq_outbox_identity; create them with 'ftq outbox create-tables', or with the SQL of 'ftq outbox schema'";
+
+    private static final long LOCK_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     /** Tells one run of a PostgreSQL server from any other. */
     private static final String SERVER = "CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) AS TEXT)";
@@ -136,8 +141,9 @@ final class Statements {
         query(sql, row -> true, parameters);
     }
 
+    /** Makes one attempt, since a change of a table blocks the application while it waits for its lock. */
     void updateWithin(int timeoutSeconds, String sql) throws SQLException {
-        connected(connection -> run(connection, timeoutSeconds, sql, row -> true));
+        autoCommitted(database, connection -> run(connection, timeoutSeconds, sql, row -> true));
     }
 
     /**
@@ -268,12 +274,21 @@ final class Statements {
         }
     }
 
+    /** Repeats work that has lost a lock, for {@link #TIMEOUT_SECONDS}. Relays contend for rows, and a server's lock timeout can be 0. */
     private <T> T connected(Work<T> work) throws SQLException {
         Dialect known = dialect();
-        try {
-            return autoCommitted(database, work);
-        } catch (SQLException e) {
-            throw explained(known, e);
+        long endNanos = Clock.system().monotonicNanos() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (true) {
+            try {
+                return autoCommitted(database, work);
+            } catch (SQLException e) {
+                if (!known.hasLostLock(e)
+                        || Clock.system().monotonicNanos() - endNanos > 0
+                        || Thread.currentThread().isInterrupted()) {
+                    throw explained(known, e);
+                }
+            }
+            LockSupport.parkNanos(LOCK_PAUSE_NANOS);
         }
     }
 
