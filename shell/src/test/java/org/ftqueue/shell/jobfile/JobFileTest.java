@@ -369,7 +369,10 @@ class JobFileTest {
                 arguments(ROWS, "// today\n{\"a\":1}", "1, column 2: not valid JSON"),
                 arguments(BELOW_HEADER, "a,b\nc,d,e\nf,g,h\n", "2, column 3: the header in line 1 has no name"),
                 arguments(
-                        BELOW_HEADER, "order, name\n1,\"Lee, Ann\"", "2: the header has a space after each separator"),
+                        BELOW_HEADER,
+                        "order, name\n1,\"Lee, Ann\"",
+                        "2: the header has a space after each separator, and column 1 has a separator without one;"
+                                + " add --separator ',' if it separates two cells"),
                 arguments(BELOW_HEADER, "a,a\n1,2", "1, column 2: two columns"),
                 arguments(ROWS, "{\n\"a\": 1\n}", "1, column 2: not valid JSON"),
                 arguments(ROWS, "[{\"a\":1},{\"a\":2}]", "1, column 1: the whole file is one array"),
