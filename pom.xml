@@ -107,15 +107,15 @@
     <test.jvm.agent/>
     <!-- Decides which ports are a test JVM's own; Surefire and Failsafe put the number in. -->
     <test.jvm.number>-Dftq.jvm=${surefire.forkNumber}</test.jvm.number>
-    <!-- How many JVMs run unit tests, and integration tests, at once. Each must warm up; in the later tiers many tests wait. -->
+    <!-- How many JVMs run unit tests, and integration tests, at once. Each must warm up; with -Pci many tests wait. -->
     <test.jvms>2</test.jvms>
     <test.integration.jvms>1</test.integration.jvms>
     <!-- The same on every machine, with the longest first. -->
     <test.order>reversealphabetical</test.order>
-    <!-- Tag expressions that select the first tier of unit tests and of integration tests. Profiles select the other tiers. -->
-    <test.unit>!slow &amp; !root &amp; !full</test.unit>
+    <!-- Tag expressions that select the unit tests and the integration tests of 'mvn verify'. Profiles select the others. -->
+    <test.unit>!slow &amp; !root &amp; !release &amp; !hunt</test.unit>
     <test.integration>smoke</test.integration>
-    <!-- Whether tests start processes with a CDS archive. Making it takes longer than it saves in the first tier. -->
+    <!-- Whether tests start processes with a CDS archive. Making it takes longer than it saves in 'mvn verify'. -->
     <ftq.classes>false</ftq.classes>
     <!-- The tag of tests that this user cannot run. No test has the tag "nothing". -->
     <test.without>root</test.without>
@@ -123,7 +123,7 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
-    <!-- How far randomised and exhaustive tests go: little in the first two tiers, more with -Pfull. -->
+    <!-- How far randomised and exhaustive tests go: little by default, more with -Pfull. -->
     <ftq.size>small</ftq.size>
     <ftq.sim.seeds>500</ftq.sim.seeds>
     <ftq.sim.datagrams>9</ftq.sim.datagrams>
@@ -673,8 +673,7 @@
       </activation>
       <properties>
         <spotless.check.skip>false</spotless.check.skip>
-        <lint.only>.*</lint.only>
-        <lint.paths>-XepExcludedPaths:(?!${lint.only}).*|.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
+        <lint.paths>-XepExcludedPaths:.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
         <!-- These ask for Guava or Error Prone's annotations, or object to byte[] items, literal addresses and values()[i]. -->
         <lint.off>-Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:EnumOrdinal:OFF</lint.off>
       </properties>
@@ -847,19 +846,18 @@
     </profile>
     <!-- Of the following profiles, the last active one sets a property. -->
     <profile>
-      <!-- The second tier: all that the first leaves out, with small counts. -->
+      <!-- What .ci/run tests after 'mvn verify'. -->
       <id>ci</id>
       <properties>
-        <test.unit>(slow | root) &amp; !full</test.unit>
-        <test.integration>!smoke &amp; !full</test.integration>
+        <test.unit>(slow | root) &amp; !release &amp; !hunt</test.unit>
+        <test.integration>!smoke &amp; !release &amp; !hunt</test.integration>
         <ftq.classes>true</ftq.classes>
         <test.jvms>4</test.jvms>
         <test.integration.jvms>3</test.integration.jvms>
-        <packages.phase>package</packages.phase>
       </properties>
     </profile>
     <profile>
-      <!-- A test that is named with -Dtest runs, whichever tier it belongs to. -->
+      <!-- A test that is named with -Dtest runs whatever its tags are, unless it is a fuzzer. -->
       <id>named-unit-test</id>
       <activation>
         <property>
@@ -867,7 +865,7 @@
         </property>
       </activation>
       <properties>
-        <test.unit>!nothing</test.unit>
+        <test.unit>!fuzz</test.unit>
       </properties>
     </profile>
     <profile>
@@ -878,7 +876,7 @@
         </property>
       </activation>
       <properties>
-        <test.integration>!full</test.integration>
+        <test.integration>!hunt</test.integration>
         <ftq.classes>true</ftq.classes>
         <test.jvms>4</test.jvms>
         <test.integration.jvms>3</test.integration.jvms>
@@ -886,10 +884,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- The third tier: every test with large counts, except the fuzzers of .ci/hunt. -->
+      <!-- For .ci/hunt: every test with large counts, except the fuzzers. -->
       <id>full</id>
       <properties>
-        <test.unit>!hunt</test.unit>
+        <test.unit>!fuzz</test.unit>
         <test.integration>!nothing</test.integration>
         <ftq.classes>true</ftq.classes>
         <test.jvms>4</test.jvms>

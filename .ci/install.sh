@@ -6,28 +6,11 @@ PATH=$PATH:/usr/sbin:/sbin
 installed=(-Dftq.python=/usr/bin/python3 -Dftq.celery="$tools/celery/bin/celery" -Dftq.django="$tools/django/bin/python")
 installed+=(-Dftq.fastapi="$tools/fastapi/bin/python" -Dftq.python.newest="$tools/newest-python/bin/python")
 
-# Succeeds if one of the suites $@ is in the array $suites, or if there is no such array.
-chosen() {
-  local suite
-  for suite; do [[ " ${suites[*]-$suite} " != *" $suite "* ]] || return 0; done
-  return 1
-}
-
-# Installs Debian's packages for the first two tiers of the chosen suites, and the packages $@.
+# Installs Debian's packages for .ci/run, and the packages $@.
 packages() {
   local needed missing=() wanted=(util-linux procps git mount e2fsprogs iproute2 adduser openssl curl python3-venv python3-pip "$@")
-  if chosen cluster queues workers; then wanted+=(haproxy); fi
-  if chosen queues workers source; then wanted+=(node:nodejs npm:npm); fi
-  if chosen queues packages; then wanted+=(promtool:prometheus); fi
-  if chosen queues; then wanted+=(chromium python3-boto3 awscli python3-celery python3-pycurl); fi
-  if chosen shell workers; then wanted+=(jq:jq); fi
-  if chosen queues workers; then wanted+=(php:php-cli); fi
-  if chosen queues; then wanted+=(php-{curl,xml} php-symfony-{amazon-sqs-messenger,console,framework-bundle,yaml}); fi
-  if chosen queues; then wanted+=(golang-go golang-github-aws-aws-sdk-go-v2-dev puma ruby-{activejob,railties}); fi
-  if chosen workers databases; then wanted+=(python3-{gevent,eventlet,django,gunicorn,click,psycopg2}); fi
-  if chosen databases; then wanted+=(postgresql pgbouncer mariadb-server); fi
-  if chosen packages; then wanted+=(mmdebstrap python3-setuptools-whl python3-wheel-whl); fi
-  if chosen source; then wanted+=(mkdocs mkdocs-material); fi
+  wanted+=(haproxy awscli node:nodejs npm:npm promtool:prometheus chromium jq:jq php:php-cli ruby-activejob mkdocs mkdocs-material)
+  wanted+=(python3-{boto3,gevent,eventlet,django,gunicorn,click,psycopg2} postgresql pgbouncer mariadb-server)
   for needed in "${wanted[@]}"; do
     # PROGRAM:PACKAGE is not needed if the program came from elsewhere.
     if [[ $needed = *:* ]] && type -P "${needed%:*}" >/dev/null; then continue; fi
@@ -72,17 +55,24 @@ current-django() {
     psycopg==3.3.3 mysqlclient==2.2.4 opentelemetry-sdk==1.44.0
 }
 
-# For tasks beside other libraries, and for Django on a Python that evaluates annotations lazily.
+# For tasks beside other libraries, and for the drivers of databases.
 task-libraries() {
   python-environment "$tools/fastapi" python=3.13 fastapi-core==0.136.3 uvicorn==0.54.0 httpx==0.28.1 sentry-sdk==2.55.0 \
     sqlalchemy==2.1.4 greenlet==3.5.5 asyncpg==0.31.0 aiosqlite==0.22.1 pymysql==1.2.0 psycopg2==2.9.9 psycopg==3.2.3 django==6.0.3
-  python-environment "$tools/newest-python" python=3.14 django==6.0.3
 }
 
 python-environments() {
-  if chosen queues; then current-celery; fi
-  if chosen databases; then
-    current-django
-    task-libraries
-  fi
+  current-django
+  task-libraries
+}
+
+# Installs what .ci/release and .ci/hunt need, too.
+all-tools() {
+  packages python3-{celery,pycurl,yaml} php-{curl,xml,fpm} php-symfony-{amazon-sqs-messenger,console,framework-bundle,yaml} \
+    golang-go golang-github-aws-aws-sdk-go-v2-dev puma ruby-railties node-express nginx gcc libc6-dev \
+    mmdebstrap python3-setuptools-whl python3-wheel-whl systemd-container openssh-client
+  python-environments
+  current-celery
+  # This Python evaluates annotations lazily.
+  python-environment "$tools/newest-python" python=3.14 django==6.0.3
 }

@@ -42,7 +42,7 @@ class Cases:
     `call(method)`.
     """
 
-    #: Whether the small tier runs all scenarios, or only the first six.
+    #: Whether CI runs all scenarios, or only the first six.
     thorough = False
     #: Whether `once` can make the connection refuse `commit` and `rollback`.
     guarded = True

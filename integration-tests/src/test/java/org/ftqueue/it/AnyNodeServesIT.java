@@ -12,10 +12,12 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.tier.Smoke;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients that were told of one node only, whichever it is and whoever leads. */
+@Tag("release")
 class AnyNodeServesIT {
     private static final int QUEUE = 1;
 

@@ -28,6 +28,7 @@ import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The state of a cluster outlives it, in a backup or on the one disk that is left; both under load, and both exactly. */
 @Alone
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class BackupIT {
     private static final Pattern INDEX = Pattern.compile("\"index\":([0-9]+)");
     private static final long SOME_ANSWERS = 500;

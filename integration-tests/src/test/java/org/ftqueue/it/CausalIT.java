@@ -13,10 +13,12 @@ import org.ftqueue.it.terminal.TerminalSession;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.client.CausalClient;
 import org.ftqueue.lab.causal.wire.LinkChange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Data centres as real processes: an effect is nowhere shown before its cause, whatever links and processes do. */
+@Tag("release")
 class CausalIT {
     private static final int MANY = 200;
 

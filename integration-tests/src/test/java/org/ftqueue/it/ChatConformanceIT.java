@@ -21,6 +21,7 @@ import org.ftqueue.it.protocol.ChatServer;
 import org.ftqueue.it.protocol.ChatServer.Ability;
 import org.ftqueue.it.protocol.ChatServers;
 import org.ftqueue.it.protocol.ChatUser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rules of chat, each through every server of one cluster. */
 @Timeout(Waits.TEST_SECONDS)
+@Tag("release")
 class ChatConformanceIT {
     private static final int MAX_MESSAGE_BYTES = 65_536;
     private static final Optional<String> NO_PASSWORD = Optional.empty();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages come by themselves, in order and once, whatever happens to the node that a recipient is connected to. */
+@Tag("release")
 class ChatPushIT {
     private static final int MESSAGES = 20;
 
@@ -113,7 +114,7 @@ class ChatPushIT {
 
     /** Replicated time stands still while all are down, so the logins hold. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void allNodesAreKilled() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         receiveAt(cluster.followers());

@@ -19,6 +19,7 @@ import org.ftqueue.it.protocol.ChatServer;
 import org.ftqueue.it.protocol.ChatServer.Ability;
 import org.ftqueue.it.protocol.ChatServers;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code docs/labs/chat.md} has the answer to every operation in every state; every server gives it. */
 @Timeout(Waits.TEST_SECONDS)
+@Tag("release")
 class ChatTableIT {
     private static final Path DOCUMENT =
             Path.of(System.getProperty("ftq.repository"), "ratis-node", "docs", "labs/chat.md");

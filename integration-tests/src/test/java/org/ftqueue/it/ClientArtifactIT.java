@@ -22,6 +22,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A project elsewhere takes the client from a Maven repository, with the lines and the program of the page about it. */
+@Tag("release")
+@Tag("packages")
 class ClientArtifactIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.on(SharedCluster.ONE_NODE);
@@ -57,7 +59,7 @@ class ClientArtifactIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theProgramOfThePageRunsOnWhatACloneInstalled() throws Exception {
         Path clone = directory.resolve("clone");
         run(directory, List.of("git", "clone", "-q", "file://" + SOURCES, clone.toString()));

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clock machines as real processes, by the commands that a person types. */
+@Tag("release")
 class ClocksIT {
     /** Twenty times the rates of the classic example, so that four seconds are as good as eighty. */
     private static final String RATES = "20,60,120";
@@ -119,7 +120,7 @@ class ClocksIT {
      * and the mean over both real runs by six of its own.
      */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void realRunsAgreeWithVirtualOnes() throws Exception {
         List<Process> runs = new ArrayList<>();
         for (String seed : List.of("1", "2")) {
@@ -161,7 +162,7 @@ class ClocksIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aMachineThatIsKilledIsNamedAndTheOthersGoOn() throws Exception {
         Path directory = directory("killed");
         Path err = directory("err");
@@ -182,7 +183,7 @@ class ClocksIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void anInterruptLeavesCompleteLogsAndAReport() throws Exception {
         Path directory = directory("interrupted");
         Path err = directory("err");
@@ -217,7 +218,7 @@ class ClocksIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void machinesThatTakeTooLongAreNamedAndLeaveNothing() throws Exception {
         Path directory = directory("slow");
         Path err = directory("err");

@@ -19,6 +19,7 @@ import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A node that was killed, and then its log was damaged or cut: it refuses to start or goes on, and {@code ftq log} says so
  * before. {@code StorageVerifierTest} damages thousands of bytes.
  */
+@Tag("release")
 class DamagedStorageIT {
     private static final int ITEMS = 20;
 

@@ -11,6 +11,7 @@ import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ class FaultScriptsIT {
     private final Path scripts = Distribution.ofSystemProperty().home().resolve("conf/scripts/faults");
 
     @Test
+    @Tag("release")
     void allPass(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home,
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path reports)

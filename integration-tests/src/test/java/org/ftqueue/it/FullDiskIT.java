@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes, each with a disk of its own that can be filled. */
 @NeedsRoot
+@Tag("release")
 class FullDiskIT {
     private static final int DISK_MEBIBYTES = 48;
     private static final QueueRef QUEUE = QueueRef.of(Label.of("big"));
@@ -88,7 +89,7 @@ class FullDiskIT {
 
     /** What takes its disk is a snapshot of large items that are gone by now, and nobody writes any more. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aFollowerWithHardlyAnyRoomMakesSome() {
         TestCluster cluster = SCENARIO.cluster();
         SCENARIO.recordingClient().perform(new Operation.Create("big")).join();
@@ -144,7 +145,7 @@ class FullDiskIT {
 
     /** The others have room, so they go on. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aFollowerWhoseLogCannotBeWrittenEnds() {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes whose heaps are small, and more items than they hold; none go to disk. All have the same state, so one that died would not die alone. */
 @Alone
-@Tag("full")
+@Tag("hunt")
 class FullHeapIT {
     private static final int HEAP_MEBIBYTES = 256;
     private static final QueueRef QUEUE = QueueRef.of(Label.of("big"));

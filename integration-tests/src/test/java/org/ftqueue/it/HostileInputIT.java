@@ -35,6 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Malformed input costs whoever sends it an error, and nobody else anything. */
 @NeedsRoot
 @Timeout(Waits.TEST_SECONDS)
+@Tag("release")
 class HostileInputIT {
     private static final int INPUTS = Tier.sized(200, 5_000);
     private static final int INPUTS_BETWEEN_MESSAGES = 200;
@@ -64,7 +65,7 @@ class HostileInputIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void framesThatAreNone() {
         withstand(new HostileFrames(cluster.address(node)), ChatServers.BINARY);
     }
@@ -75,13 +76,13 @@ class HostileInputIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void callsThatAreNone() {
         withstand(new HostileCalls(NodeAddress.parse(cluster.grpcAddress(node))), ChatServers.GRPC);
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void streamsThatAreNone() {
         withstand(new HostileStreams(NodeAddress.parse(cluster.grpcAddress(node))), ChatServers.GRPC);
     }
@@ -98,13 +99,13 @@ class HostileInputIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void linesThatDoNotEnd() throws IOException {
         withstand(StalledPeers.inLines(NodeAddress.parse(cluster.lineAddress(node))));
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void callsThatDoNotEnd() throws IOException {
         withstand(StalledPeers.inCalls(NodeAddress.parse(cluster.grpcAddress(node))));
     }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk is lost, nodes move: what a node must not find out by itself is asked of its operator. */
+@Tag("release")
 class IdentityIT {
     private static final int QUEUE = 1;
 
@@ -94,7 +95,7 @@ class IdentityIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void allNodesMoveWithEverythingTheyHave() {
         TestCluster cluster = SCENARIO.cluster();
         push();

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * and mmdebstrap.
  */
 @NeedsRoot
-@Tag("full")
+@Tag("release")
+@Tag("packages")
 class ImageIT {
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
     private static final Path SCRIPT = Path.of("src/test/resources/org/ftqueue/it/container/three-nodes.sh")

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package does what the page about installing says, by the very commands that stand there. */
 @NeedsRoot
+@Tag("release")
+@Tag("packages")
 class InstalledPackageIT {
     private static final String PAGE = "operating/installing.md";
     private static final String PACKAGES = "reference/packages.md";
@@ -122,7 +124,7 @@ class InstalledPackageIT {
 
     /** On three machines with a Debian that was made for it, and has nothing of this one. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void everyCommandOfThePageWorksOnNewMachines() throws Exception {
         List<String> output = NewMachines.run(
                 directory,

@@ -9,11 +9,13 @@ import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Followers that would wait five seconds for a silent leader do not wait for one whose process is gone. */
 @Alone // Under load, an election can outlast its turn, and the followers split the votes.
+@Tag("release")
 class LeaderFailureDetectorIT {
     private static final int PATIENCE_MILLIS = 5_000;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Chat in lines on real nodes: from node to node, and through the death of the node that somebody is connected to. */
 @Timeout(Waits.TEST_SECONDS)
+@Tag("release")
 class LineServerIT {
     private static final int MESSAGES = 20;
     private static final AtomicInteger TESTS = new AtomicInteger();
@@ -96,7 +97,7 @@ class LineServerIT {
 
     /** What a line asks for is done once, although the leader dies under it. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aUserOnAFollowerGoesOnWhenTheLeaderDies() throws IOException {
         Roles roles = Roles.of(cluster);
         NodeId leader = roles.leader();
@@ -118,7 +119,7 @@ class LineServerIT {
 
     /** A node that dies takes its logins with it, when their leases end. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aUserWhoseNodeDiedIsLoggedOutWhenTheLeaseEnds() throws IOException {
         Roles roles = Roles.of(cluster);
         NodeId dies = roles.followers().get(0);

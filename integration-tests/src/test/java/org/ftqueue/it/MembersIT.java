@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes come and go under eight clients that push, pop, read, create and destroy. */
 @Alone
+@Tag("release")
 class MembersIT {
     private static final long ANSWERS_BETWEEN = 200;
 
@@ -47,7 +48,7 @@ class MembersIT {
 
     /** From three to five and back, until none is left of those that the clients were told. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void allNodesAreReplacedOneAfterTheOther() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();
@@ -74,7 +75,7 @@ class MembersIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aNodeThatLostItsDiskIsReplaced() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();
@@ -122,7 +123,7 @@ class MembersIT {
 
     /** Whoever is drained first can even be killed: nobody needs it. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void noRequestIsRefusedWhileAllNodesAreRestarted() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         SteadyClient client = SCENARIO.opening(new SteadyClient(SCENARIO.recordingClient()));

@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
+import org.ftqueue.Tier;
 import org.ftqueue.it.mutant.MemoryRun;
 import org.ftqueue.it.mutant.Mutant;
 import org.ftqueue.it.mutant.MutantClasses;
 import org.ftqueue.it.mutant.Symptom;
 import org.ftqueue.it.process.Distribution;
-import org.ftqueue.it.tier.SecondTier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is wrong is found: servers with one known bug each. {@code -Dftq.mutants=own-time,reads-locally} chooses them. */
+/**
+ * What is wrong is found: servers with one known bug each. The seed chooses one of them, unless {@code -Dftq.mutants} is {@code all} or a
+ * list such as {@code own-time,reads-locally}.
+ */
 @Alone
 class MutantsIT {
     static Stream<Mutant> onProcesses() {
@@ -25,15 +30,23 @@ class MutantsIT {
     }
 
     static Stream<Mutant> chosen() {
-        String names = System.getProperty("ftq.mutants", String.join(",", SecondTier.MUTANTS));
+        String names = System.getProperty("ftq.mutants");
+        if (names == null) {
+            List<Mutant> all = onProcesses().toList();
+            return Stream.of(all.get(Math.floorMod(Tier.seed(), all.size())));
+        }
+        if (names.equals("all")) {
+            return onProcesses();
+        }
         return Arrays.stream(names.split(","))
                 .map(name ->
                         Mutant.named(name).orElseThrow(() -> new IllegalArgumentException(name + " is no mutant")));
     }
 
-    /** Only the third tier runs them all, and a change of the product can break one long before that. */
+    /** They seldom run, and a change of the product can break one long before that. */
     @ParameterizedTest
     @MethodSource("onProcesses")
+    @Tag("release")
     void compiles(Mutant mutant, @TempDir Path directory) throws IOException {
         MutantClasses.of(
                 mutant, Distribution.ofSystemProperty(), Path.of(System.getProperty("ftq.repository")), directory);
@@ -42,6 +55,8 @@ class MutantsIT {
 
     @ParameterizedTest
     @MethodSource("chosen")
+    @Tag("hunt")
+    @Tag("mutants")
     void isCaught(Mutant mutant) throws Exception {
         FaultsLauncher.Ended ended = new FaultsLauncher("mutant-" + mutant + "-" + System.nanoTime())
                 .with(15, "run", "--mutant", mutant.toString());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A leader that is stopped (SIGSTOP), deposed and continued knows nothing of what happened meanwhile. On an idle
  * cluster nothing tells it before the first reads arrive, and it must not answer those from what it remembers.
  */
-@Tag("full")
+@Tag("hunt")
 class PausedLeaderIT {
     private static final int QUEUE = 1;
     private static final int READERS = 8;

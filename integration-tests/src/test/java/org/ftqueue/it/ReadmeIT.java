@@ -16,14 +16,16 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.ClassArchive;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command of the README and then, in the third tier, of the guide works, in the order in which a reader types them, in one fresh clone with an empty
+ * Every command of the README and then, with large counts, of the guide works, in the order in which a reader types them, in one fresh clone with an empty
  * home directory. The program in the clone is a link to that which is under test, so that nothing is built again.
  */
+@Tag("release")
 class ReadmeIT {
     private static final int SECONDS_A_BLOCK = 180;
     private static final List<String> PAGES =

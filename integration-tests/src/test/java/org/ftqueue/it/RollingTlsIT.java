@@ -15,10 +15,12 @@ import org.ftqueue.config.TlsConfig;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Identities;
 import org.ftqueue.it.process.Operator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A cluster without certificates gets them node by node, while programs work that notice nothing of it. */
+@Tag("release")
 class RollingTlsIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.on(ClusterSpec.inThisJvm(3));

@@ -37,7 +37,7 @@ class SameRequestIT {
 
     /** The very first sending may be lost with the leader that accepted it. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void isExecutedOnceWhenTheLeaderDiesWithIt() {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient reader = SCENARIO.client();
@@ -83,7 +83,7 @@ class SameRequestIT {
     /** The leader has it in its log, but no majority has; or it never came to a log. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("full")
+    @Tag("hunt")
     void theNextCommandDoesNotTakeTheAnswerAway(boolean leaderDies) {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient reader = SCENARIO.client();

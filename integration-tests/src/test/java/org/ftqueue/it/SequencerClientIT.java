@@ -21,10 +21,12 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.TestGroup;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What clients of a sequencer group are told when it does not answer, and what they can rely on then. */
+@Tag("release")
 class SequencerClientIT {
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
     private static final Duration IMPATIENCE = Duration.ofSeconds(3);

@@ -12,10 +12,12 @@ import org.ftqueue.it.process.TestGroup;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.lab.sequencer.config.MemberConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A group that begins with one member; nobody is told how many there will be. */
+@Tag("release")
 class SequencerGrowthIT {
     private static final int ANSWERS = 100;
 

@@ -55,7 +55,7 @@ class SequencerIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void membersStartInAnyOrderAndTheMissingOneIsNamed() {
         TestGroup group = scenario.group(3, "--trace");
         group.start(2);
@@ -88,7 +88,7 @@ class SequencerIT {
 
     /** Each would otherwise take part in the order of the others, or hold it up. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void whoIsNoMemberIsToldWhyAndTheOthersSayIt() {
         TestGroup group = scenario.group(3).start();
         String flags = " --members " + group.config().address().substring("udp://".length());

@@ -21,24 +21,22 @@ import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two nodes lost their disks while that of the third was not mounted, and all began a cluster again under the same name. */
+@Tag("release")
 class TwoClustersIT {
     private static final int NOT_ITS_CLUSTER = 7;
 
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.on(ClusterSpec.ofThree().withElectionTimeout(1_000));
 
+    /** The one that comes back has the longer log, and could win every election. */
     @Test
     void whatWasAcknowledgedInOneIsNotReplacedByTheOther() throws Exception {
-        meet(SCENARIO);
-    }
-
-    /** The one that comes back has the longer log, and could win every election. */
-    static void meet(Scenario scenario) throws Exception {
-        TestCluster cluster = scenario.cluster();
+        TestCluster cluster = SCENARIO.cluster();
         NodeId third = cluster.followers().get(1);
         List<NodeId> others =
                 cluster.nodes().stream().filter(id -> !id.equals(third)).toList();
@@ -51,7 +49,7 @@ class TwoClustersIT {
         cluster.kill(third);
         FileTree.delete(cluster.dataOf(third));
         Files.move(unmounted, cluster.dataOf(third));
-        FtqClient client = scenario.opening(FtqClient.connect(
+        FtqClient client = SCENARIO.opening(FtqClient.connect(
                 ClientOptions.of(others.stream().map(cluster::address).toList())));
         QueueRef kept = QueueRef.of(done(client.create(Label.of("kept"))));
         done(client.push(kept, List.of(Item.of("one"), Item.of("two"))));

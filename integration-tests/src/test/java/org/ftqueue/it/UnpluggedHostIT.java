@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * silence, and afterwards TCP waits longer and longer before it tries again.
  */
 @NeedsRoot
-@Tag("full")
+@Tag("hunt")
 class UnpluggedHostIT {
     private static final List<Duration> ABSENCES = sized(
             List.of(Duration.ofSeconds(10)),

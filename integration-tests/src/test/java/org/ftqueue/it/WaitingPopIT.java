@@ -18,10 +18,12 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code pop --wait}: who waits where, who dies meanwhile, and that no item is lost by it. */
+@Tag("release")
 class WaitingPopIT {
     private static final int QUEUE = 1;
     private static final Duration LONG = Duration.ofSeconds(30);

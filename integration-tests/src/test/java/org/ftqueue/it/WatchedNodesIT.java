@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What nodes say to those who watch them is what happens to them. */
+@Tag("release")
 class WatchedNodesIT {
     private static final int QUEUE = 1;
     private static final int PUSHES = 50;
@@ -37,7 +38,7 @@ class WatchedNodesIT {
     static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aNodeWithoutAMajorityIsAliveAndNotReadyUntilOneIsBack() {
         TestCluster cluster = SCENARIO.cluster();
         Watcher watcher = Watcher.of(cluster);

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Puts a unit test into the second tier, {@code -Pci}: it starts whole nodes, tries thousands of cases, reads all classes or needs another program. */
+/** Leaves a unit test to {@code -Pci}: it starts whole nodes, tries thousands of cases, reads all classes or needs another program. */
 @Tag("slow")
 @Inherited
 @Target(ElementType.TYPE)

@@ -2,7 +2,7 @@ package org.ftqueue;
 
 import java.util.stream.LongStream;
 
-/** The counts and seeds of the tier that is running: small, or large with {@code -Pfull}. Only a hunt changes the seeds. Thread-safe. */
+/** The counts and seeds of this run: small, or large with {@code -Pfull}. Only a hunt changes the seeds. Thread-safe. */
 public final class Tier {
     private static final boolean FULL = "full".equals(System.getProperty("ftq.size"));
     private static final long FIRST_SEED = Long.getLong("ftq.firstSeed", 1);
@@ -19,7 +19,7 @@ public final class Tier {
         return Long.getLong("ftq.seed", FIRST_SEED);
     }
 
-    /** Returns {@code -Dftq.seed} if it is set, and otherwise this seed in every tier. For a test that does not print its seed. */
+    /** Returns {@code -Dftq.seed} if it is set, and otherwise this seed, also in a hunt. For a test that does not print its seed. */
     public static long seedOr(long fixed) {
         return Long.getLong("ftq.seed", fixed);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the replica and the node's parsers in a hunt. The second tier only replays seeds and findings. */
+/** Fuzzes the replica and the node's parsers in a hunt. CI only replays seeds and findings. */
 @Slow
 class NodeFuzzTest {
     static Stream<FuzzTarget> targets() {
@@ -34,15 +34,15 @@ class NodeFuzzTest {
         FuzzChecks.replay(target);
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @ParameterizedTest
     @MethodSource("targets")
     void aPlantedBugIsFound(FuzzTarget target, @TempDir Path directory) throws Exception {
         FuzzChecks.findsItsBug(target, directory);
     }
 
-    @Tag("full")
     @Tag("hunt")
+    @Tag("fuzz")
     @ParameterizedTest
     @MethodSource("targets")
     void nothingElseIsFound(FuzzTarget target) throws Exception {

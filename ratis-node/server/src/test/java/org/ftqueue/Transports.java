@@ -6,7 +6,7 @@ import java.util.List;
 public final class Transports {
     private Transports() {}
 
-    /** Returns the values of {@code raft.throughGrpc} to test: the default, and in the third tier both. */
+    /** Returns the values of {@code raft.throughGrpc} to test: the default, and with large counts both. */
     public static List<Boolean> throughGrpc() {
         return Tier.sized(List.of(false), List.of(false, true));
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the shell's parsers in a hunt. The second tier only replays seeds and findings. */
+/** Fuzzes the shell's parsers in a hunt. CI only replays seeds and findings. */
 @Slow
 class ShellFuzzTest {
     static Stream<FuzzTarget> targets() {
@@ -26,15 +26,15 @@ class ShellFuzzTest {
         FuzzChecks.replay(target);
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @ParameterizedTest
     @MethodSource("targets")
     void aPlantedBugIsFound(FuzzTarget target, @TempDir Path directory) throws Exception {
         FuzzChecks.findsItsBug(target, directory);
     }
 
-    @Tag("full")
     @Tag("hunt")
+    @Tag("fuzz")
     @ParameterizedTest
     @MethodSource("targets")
     void nothingElseIsFound(FuzzTarget target) throws Exception {

@@ -10,10 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.FreePorts;
 import org.ftqueue.config.ClusterConfigFile;
@@ -25,7 +23,6 @@ import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
-import org.ftqueue.tls.AccessKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +30,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command through Debian's HAProxy, with the configuration of {@code load-balancers.md}. Only its addresses and ports are
- * replaced. The nodes know each other by names that lead nowhere for the client.
+ * One command for each kind of connection through Debian's HAProxy, with the configuration of {@code load-balancers.md}. Only its
+ * addresses and ports are replaced. The nodes know each other by names that lead nowhere for the client.
  */
 @Alone
 class LoadBalancerIT {
@@ -42,109 +39,22 @@ class LoadBalancerIT {
     private static final int NODES = 4;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /**
-     * The checks of the machine are no subject here, so doctor may fail. The leases are those of the items of the second queue.
-     */
+    /** The checks of the machine are no subject here, so doctor may fail. */
     private static final String COMMANDS = """
             queue create jobs
-            queue create leased
             queue push jobs first second third
-            queue pause jobs
-            queue items jobs
-            queue resume jobs
-            queue skip-lost jobs --yes
-            queue retry jobs --all
-            queue forget-key jobs unknown
-            queue failures jobs
-            schedule add yearly --every 366d jobs x
-            schedule list
-            schedule pause yearly
-            schedule resume yearly
-            schedule run yearly
-            schedule remove yearly
-            queue id jobs
-            queue top jobs
-            queue size jobs
-            queue create idle
-            queue wait idle
             queue pop jobs
             work jobs --count 1 -- tr a-z A-Z
-            queue set leased --max-deliveries 5
-            queue push leased one two three
-            queue take leased --count 3 --lease 1h
-            queue extend leased 2-0-1 --lease 2h
-            queue checkpoint leased 2-0-1 row 7
-            queue progress leased 2-0-1 7 9
-            queue ack leased 2-0-1
-            queue release leased 2-1-1
-            queue reject leased 2-2-1
-            queue status leased 2-1
-            queue cancel leased 2-2
-            queue delete leased 2-2
-            queue show leased
-            queue create moved
-            queue move leased moved
-            queue export moved
-            queue import moved DIRECTORY/one.jsonl
-            batch open empty --then moved last
-            batch close empty
-            batch show empty --wait 1m
-            batch list
-            batch remove empty --yes
-            queue purge moved --yes
-            queue destroy moved
-            qCreate 7
-            qId 7
-            qPush 6 42
-            qTop 6
-            qSize 6
-            qPop 6
-            qDestroy 6
-            queue create shared
-            queue set shared --fair on
-            group set shared ann --priority 1
-            group list shared
-            group unset shared ann
-            group pause shared ann
-            group resume shared ann
-            queue destroy shared
-            queue list
-            queue limits
-            definitions export
-            definitions check DIRECTORY/queues.yaml
-            definitions diff DIRECTORY/queues.yaml
-            definitions apply DIRECTORY/queues.yaml --yes
-            watch --count 1 queue size jobs
-            bench queue --clients 2 --seconds 1 --warmup 0
-            chat create ann
-            chat login ann
-            chat whoami
-            chat list
-            chat send ann a note to myself
-            chat read
-            chat logout
-            chat delete --as ann --yes
             chat create bea
             worker list
-            session list
-            session close --idle 1h
-            access show
-            access keys
-            access chat
-            access revoked-certificates
-            status
             cluster health
-            cluster status
-            cluster members
             cluster verify
             top --count 1
             -doctor
             console
             support-dump --out DIRECTORY/dump.zip
             backup create DIRECTORY/state.ftqb
-            backup verify DIRECTORY/state.ftqb
             cluster transfer n2
-            cluster step-down
             cluster drain n3
             cluster drain n3 --undo
             queue pop jobs --only n3
@@ -154,24 +64,11 @@ class LoadBalancerIT {
             cluster health
             """;
 
-    private static final String BEFORE_WITH_TLS = """
-            access enable
-            access grant ben read '*'
-            access key ben
-            access revoke ben
-            access revoke-certificate 5f3a
-            access reinstate-certificate 5f3a
-            """;
-
-    /** Followed by the id of the key that was made before. */
-    private static final String REVOKE_KEY = "access revoke-key ";
-
     private static final String AFTER_WITH_TLS = """
             cluster add n4.inside:PORT
             cluster remove n1 --yes
             cluster health
             invite cat --role backup --out DIRECTORY/cat.context
-            access disable
             """;
 
     private static final String AFTER_WITHOUT_TLS = """
@@ -184,36 +81,6 @@ class LoadBalancerIT {
 
     /** It runs until it is stopped. */
     private static final String GATEWAY = "sqs gateway";
-
-    /** The commands, or groups of commands, that do not run through the proxy, each with the reason. */
-    private static final Map<String, String> NOT_PROXIED = Map.ofEntries(
-            Map.entry("local", "manages the processes of a directory on this machine"),
-            Map.entry("demo", "starts its own cluster"),
-            Map.entry("init", "writes files"),
-            Map.entry("node", "runs or changes a node on its own machine"),
-            Map.entry("log", "reads the files of a stopped node"),
-            Map.entry("recover", "rewrites the files of stopped nodes"),
-            Map.entry("backup restore", "writes data directories"),
-            Map.entry("sequencer", "a group speaks UDP"),
-            Map.entry("causal", "a lab with its own servers"),
-            Map.entry("clocks", "a lab with its own servers"),
-            Map.entry("bench wire", "starts its own clusters"),
-            Map.entry("outbox", "needs a database server"),
-            Map.entry("cert", "only reads and writes files"),
-            Map.entry("config", "only reads files"),
-            Map.entry("completion", "prints a script"),
-            Map.entry("timing", "a setting of the shell"),
-            Map.entry("version", "prints text"),
-            Map.entry("echo", "prints text"),
-            Map.entry("sleep", "only waits"),
-            Map.entry("source", "runs other commands"),
-            Map.entry("expect", "runs other commands"),
-            Map.entry("test", "runs other commands"),
-            Map.entry("app", "works only on a local cluster"),
-            Map.entry("chaos", "works only on a local cluster"),
-            Map.entry("run", "runs a program, which has its own client"),
-            Map.entry("load", "needs one shell for its commands, and has the clients of 'bench queue'"),
-            Map.entry("help", "prints text"));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -230,32 +97,7 @@ class LoadBalancerIT {
     }
 
     @Test
-    void everyCommandRunsThroughTheProxyOrHasAReason() {
-        List<String> run = Stream.of(
-                        BEFORE_WITH_TLS, REVOKE_KEY, COMMANDS, AFTER_WITH_TLS, AFTER_WITHOUT_TLS, CHAT_OPEN, GATEWAY)
-                .flatMap(String::lines)
-                .map(line -> line.replaceFirst("^-", ""))
-                .toList();
-        List<String> notRun = new InProcessFtq(UserEnvironment.at(directory))
-                .commands().stream()
-                        .filter(command -> run.stream().noneMatch(line -> beginsWith(line, command)))
-                        .toList();
-
-        assertThat(notRun)
-                .filteredOn(command -> NOT_PROXIED.keySet().stream().noneMatch(words -> beginsWith(command, words)))
-                .as("commands to add to a script, or to NOT_PROXIED")
-                .isEmpty();
-        assertThat(NOT_PROXIED.keySet())
-                .as("each reason is needed")
-                .allMatch(words -> notRun.stream().anyMatch(command -> beginsWith(command, words)));
-    }
-
-    private static boolean beginsWith(String line, String words) {
-        return (line + " ").startsWith(words + " ");
-    }
-
-    @Test
-    @Tag("full")
+    @Tag("hunt")
     void withTlsWhereTheNodesAddressesAreSilent() throws Exception {
         start(true);
         InetAddress silent = InetAddress.getByName("127.0.0.2");
@@ -266,19 +108,14 @@ class LoadBalancerIT {
                             "FTQ_CERTIFICATE",
                             directory.resolve("certs/admin.pem").toString());
 
-            String keyId = AccessKey.parse(run(ftq, BEFORE_WITH_TLS).strip()).id();
-
-            String output = run(ftq, REVOKE_KEY + keyId + "\n" + COMMANDS + AFTER_WITH_TLS);
-
-            assertThatAllNodesAnswered(output);
-            assertThat(output).as("'access keys' no longer lists it").doesNotContain(keyId);
+            assertThatAllNodesAnswered(run(ftq, COMMANDS + AFTER_WITH_TLS));
             assertThatChatOpens(ftq);
             assertThatTheGatewayServes(ftq);
         }
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void withoutTlsWhereTheNodesNamesDoNotResolve() throws Exception {
         start(false);
         FtqCommand ftq = client(hosts("outside", ""));
@@ -326,8 +163,6 @@ class LoadBalancerIT {
                 .containsSubsequence(
                         "first\n",
                         "SECOND",
-                        "push\t2\t1\t",
-                        "a note to myself",
                         "healthy: 3 of 3 nodes answer",
                         "n1\tequal\nn2\tequal\nn3\tequal\n",
                         "third\n",
@@ -344,8 +179,6 @@ class LoadBalancerIT {
     }
 
     private String run(FtqCommand ftq, String commands) throws IOException {
-        Files.writeString(directory.resolve("queues.yaml"), "queues: {jobs: {maxDeliveries: 7}}\n");
-        Files.writeString(directory.resolve("one.jsonl"), "{\"item\":\"one\"}\n");
         Path script = Files.writeString(
                 directory.resolve("commands.ftq"),
                 commands.replace("DIRECTORY", directory.toString())

@@ -20,10 +20,12 @@ import org.ftqueue.it.process.NodeClock;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node's process has a wrong time of day. The kind of fault {@code wrong-clock} has further cases. */
+@Tag("release")
 class WrongClockIT {
     private static final ClusterSpec SPEC =
             ClusterSpec.ofThree().withElectionTimeout(1_500).with(Own.CLOCK);

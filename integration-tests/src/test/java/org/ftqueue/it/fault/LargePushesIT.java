@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** More clients push jobs of 1 MB than the leader has memory for. {@code LargeFramesTest} has the rules, in virtual time. */
-@Tag("full")
+@Tag("hunt")
 @Alone
 @Timeout(300)
 class LargePushesIT {

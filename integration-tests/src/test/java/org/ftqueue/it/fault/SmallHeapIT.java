@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Nodes with the smallest documented heaps take long logs of the smallest and the largest entries. */
-@Tag("full")
+@Tag("hunt")
 @Alone
 @Timeout(900)
 class SmallHeapIT {

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the gRPC worker for Node, {@code conf/grpc} of the distribution. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class NodeWorkerIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.on(SharedCluster.ONE_NODE);
@@ -50,7 +51,7 @@ class NodeWorkerIT {
 
     @Test
     @OnProcesses
-    @Tag("full")
+    @Tag("hunt")
     void eachJobHasOneResultThroughTheDeathOfTheLeader() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient client = SCENARIO.client();
@@ -169,7 +170,7 @@ class NodeWorkerIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aFullQueueThatDrainsSlowlyNeitherFailsNorRepeatsAJob() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient client = SCENARIO.client();

@@ -132,13 +132,13 @@ class HaltIT {
         assertThat(done("queue size good; queue size suspect").lines()).containsExactly("4", "0");
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void threeNodesUnderLoadRecoverFromACommand() throws Exception {
         loseNoConfirmedJob("suspect");
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void threeNodesUnderLoadRecoverFromATimer() throws Exception {
         loseNoConfirmedJob("bad-timer");
@@ -212,7 +212,7 @@ class HaltIT {
         }
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void aFailureOfOneNodeDropsNothingAndACorrectedVersionGoesOn() throws Exception {
         start(Distribution.ofSystemProperty(), ClusterSpec.ofThree());
@@ -242,7 +242,7 @@ class HaltIT {
         Awaitility.await().until(() -> !Files.exists(haltFile(odd)));
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void aHaltFileProvesNothingAfterAnotherVersionHasGoneOn() throws Exception {
         start(faulty.distribution(), ONE);
@@ -272,7 +272,7 @@ class HaltIT {
                 .contains("exit 0", "'good' lose their unique keys");
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void anEntryThatExhaustsTheHeapIsNamedAndDroppedOnlyWithoutAProof() throws Exception {
         start(faulty.distribution(), ONE.withSmallHeaps(128));
@@ -314,7 +314,7 @@ class HaltIT {
         return "exit " + process.waitFor() + "\n" + output;
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void theTimersOfTwoQueuesCanFailInOneEntry() throws Exception {
         start(faulty.distribution(), ONE);
@@ -334,7 +334,7 @@ class HaltIT {
                 .containsSubsequence("exit 0", "done items are deleted", "done items are deleted");
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void theJobsOfAnEmptiedQueueAreSplitByTheirPast() throws Exception {
         start(faulty.distribution(), ONE);
@@ -378,7 +378,7 @@ class HaltIT {
         assertThat(done("schedule list")).isEmpty();
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @ParameterizedTest
     @ValueSource(strings = {"bad-pager", "bad-writer", "bad-loader", "bad-format"})
     void aQueueThatHaltsANodeOutsideAnEntryCanBeEmptied(String label) throws Exception {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The blocks of the page about halts bring a cluster of a {@link FaultyBuild} back. Only the options of the halt are filled in. */
 @NeedsRoot
-@Tag("full")
+@Tag("hunt")
 class HaltStepsIT {
     private static final String ON_SYSTEMD = """
             ftq queue create jobs

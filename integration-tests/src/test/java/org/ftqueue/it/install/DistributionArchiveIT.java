@@ -16,10 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a user finds after unpacking the tar file, and whether the links of both packages work. */
+@Tag("release")
+@Tag("packages")
 class DistributionArchiveIT {
     private static final Path BUILT = Distribution.ofSystemProperty().home();
     private static final Path REPOSITORY = Path.of(System.getProperty("ftq.repository"));

@@ -21,10 +21,13 @@ import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The README's programs run as printed on the cluster of {@code ftq local start}, and the Java client runs on Netty 4.1 and 4.2. */
+@Tag("release")
+@Tag("packages")
 class ReadmeProgramsIT {
     private static final String README = "../../README.md";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -23,15 +23,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Ends generated jobs at each of their points, on the real workers. Each committed write and its pushes must exist once, and a done job must
- * lack none. {@code -Dftq.seed=N -Dftq.programs=1} repeats the cases of one program in the same tier, though not the timing of its threads.
+ * lack none. {@code -Dftq.seed=N -Dftq.programs=1} repeats the cases of one program with the same counts, though not the timing of its threads.
  */
 class GeneratedJobsIT {
     private static final int PROGRAMS = Integer.getInteger("ftq.programs", Tier.sized(12, 50));
 
-    /** The second tier has time for only some points of each program. */
+    /** CI has time for only some points of each program. */
     private static final int CASES_OF_A_PROGRAM = Tier.sized(8, Integer.MAX_VALUE);
 
-    /** In the third tier, one in so many programs meets every cause at every point. */
+    /** With large counts, one in so many programs meets every cause at every point. */
     private static final int EXHAUSTIVE_EVERY = 10;
 
     /** Further effects follow a commit whose answer is lost. */

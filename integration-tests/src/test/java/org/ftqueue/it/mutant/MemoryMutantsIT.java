@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The loads and checks of the fault runs catch the mutants of the state machine, in this process. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MemoryMutantsIT {
-    /** The same in every tier, since a short run with a random seed can miss a bug. */
+    /** Also in a hunt, since a short run with a random seed can miss a bug. */
     private static final long SEED = 1;
 
     static Stream<Arguments> mutants() {
@@ -38,7 +38,8 @@ class MemoryMutantsIT {
 
     @ParameterizedTest
     @MethodSource("mutants")
-    @Tag("full")
+    @Tag("hunt")
+    @Tag("mutants")
     void isCaught(Mutant mutant, MemoryRun run, @TempDir Path directory) throws Exception {
         MutantClasses.of(
                 mutant, Distribution.ofSystemProperty(), Path.of(System.getProperty("ftq.repository")), directory);

@@ -13,12 +13,15 @@ import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.LinkedDistribution;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The shipped fault scripts can fail: each of these bugs fails one, with a message that names an item. */
+@Tag("hunt")
+@Tag("mutants")
 class PlantedBugsIT {
     private static final int SECONDS = 300;
 
@@ -46,7 +49,7 @@ class PlantedBugsIT {
                     }
                     if (!answers.holds(request.number())) {""");
 
-    /** Otherwise only one entry is confirmed early, and it may hold no push. */
+    /** Otherwise only one entry is in flight at the fault. It may hold no push, or may not have reached a follower. */
     private static final Patch NEVER_WAITS =
             new Patch("ordering/leader/EntryBatcher.java", "ordinaryInFlight() < pace.configured()", "true");
 
@@ -61,7 +64,7 @@ class PlantedBugsIT {
         return Stream.of(
                 new Bug(
                         "a resent push is stored twice",
-                        List.of(PUSHES_AGAIN),
+                        List.of(PUSHES_AGAIN, NEVER_WAITS),
                         "leader-killed",
                         "item \\d+ was stored twice"),
                 new Bug(

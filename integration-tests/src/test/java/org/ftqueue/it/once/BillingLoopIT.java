@@ -53,7 +53,7 @@ class BillingLoopIT {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
+    @Tag("hunt")
     void eachStackIsExactThroughKillsAndCancellations(Stack stack) throws Exception {
         try (BillingRun run = stack.in(directory)) {
             run.startWorker(NEW);
@@ -73,7 +73,7 @@ class BillingLoopIT {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
+    @Tag("hunt")
     void eachStackIsExactBesideWorkersOfThePreviousRelease(Stack stack) throws Exception {
         try (BillingRun run = stack.in(directory)) {
             run.startWorker(OLD);

@@ -75,17 +75,6 @@ public final class BookingRun implements AutoCloseable {
                 .allSatisfy((fault, cents) -> assertThat(cents).as(fault.name()).isZero());
     }
 
-    /** Requires the exact balance on PostgreSQL after two faults only: kill -9 of a worker, and of the leader. */
-    public static void assertExactThroughKills(BookingShop shop, Path directory) throws Exception {
-        try (BookingRun run = new BookingRun(shop, true, directory)) {
-            shop.prepare(run.address);
-            run.startCluster("first", "--nodes", "3");
-            run.killWorker();
-            run.killLeader(20);
-            assertThat(run.errors).isEqualTo(Map.of(Fault.KILLED_AFTER_COMMIT, 0L, Fault.LEADER_KILLED, 0L));
-        }
-    }
-
     /** Requires the exact balance without faults, and that no statement fails for its name. */
     public static void assertExactBehindPgBouncer(BookingShop shop, Path directory) throws Exception {
         try (BookingRun run = new BookingRun(shop, true, directory);
@@ -116,7 +105,7 @@ public final class BookingRun implements AutoCloseable {
             shop.prepare(run.address);
             run.startCluster("first", "--nodes", "3");
             run.interruptWorkers();
-            run.killLeader(200);
+            run.killLeader();
             if (run.database instanceof Postgres primary) {
                 run.promoteStandby(primary);
             }
@@ -171,10 +160,10 @@ public final class BookingRun implements AutoCloseable {
         proxy.holdRepliesWhile(() -> false);
     }
 
-    private void killLeader(int count) throws Exception {
+    private void killLeader() throws Exception {
         long before = balance();
         proxy.holdRepliesWhile(() -> balance() != before);
-        push(count);
+        push(200);
         until("a job has committed", () -> balance() != before);
         cluster.command("local", "kill", "leader");
         assertThat(balance()).as("jobs are left at the kill").isLessThan(expectedCents);

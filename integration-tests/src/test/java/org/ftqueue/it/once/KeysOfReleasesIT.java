@@ -23,18 +23,21 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.release.Releases;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The items that each release has stored have idempotency keys, which outlast an upgrade, a move and a restore. */
+@Tag("release")
+@Tag("data")
 class KeysOfReleasesIT {
     private static final int PAGE = QueueCommand.Query.MAX_PAGE;
 
     @TempDir
     private Path files;
 
-    /** The second tier takes the last release whose items have no time. */
+    /** CI takes the last release whose items have no time. */
     static Stream<Path> releases() {
         return Releases.files("left.zip").stream()
                 .map(Path::getParent)

@@ -93,7 +93,7 @@ class OnceDeploymentsIT {
         return FtqClient.connect(ClientOptions.fromEnvironment(asBob));
     }
 
-    /** In the second tier, the generated deployments cover MariaDB. */
+    /** With small counts, the generated deployments cover MariaDB. */
     static List<String> vendors() {
         return Tier.sized(List.of("postgresql"), List.of("postgresql", "mysql"));
     }

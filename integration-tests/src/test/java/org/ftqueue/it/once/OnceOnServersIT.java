@@ -243,7 +243,10 @@ class OnceOnServersIT {
             assertThat(client.size(QueueRef.of(Label.of("receipts"))).join()).isZero();
 
             try (Worker idle = client.work("jobs", item -> {})) {
-                OnceScenario.sweepAsWorkers();
+                // A worker that ends does not wait for a relay which has not reached its database yet.
+                await().atMost(TIMEOUT)
+                        .until(() ->
+                                client.size(QueueRef.of(Label.of("receipts"))).join() > 0);
                 assertThat(idle.ended()).isNotDone();
             }
             assertThat(client.size(QueueRef.of(Label.of("receipts"))).join()).isOne();

@@ -39,6 +39,7 @@ import org.ftqueue.node.StartMode;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Sql;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import org.sqlite.SQLiteDataSource;
  *
  * <p>Each recorded job has called once twice, and its worker has crashed before it sent the second push. The database has no outbox.
  */
+@Tag("data")
 class UnsentPushesIT {
     private static final List<String> RUN_AGAIN = List.of("snapshot.java", "log.python");
     private static final List<String> CANCELLED = List.of("snapshot.python", "log.java");
@@ -66,7 +68,7 @@ class UnsentPushesIT {
     private final SQLiteDataSource database = new SQLiteDataSource();
     private Process worker;
 
-    /** These releases stored pushes there. The second tier takes only the last. */
+    /** These releases stored pushes there. CI takes only the last. */
     static Stream<Arguments> releasesAndLanguages() {
         List<Release> releases =
                 Tier.sized(List.of(Release.V0_9_0), List.of(Release.V0_7_0, Release.V0_8_0, Release.V0_9_0));

@@ -75,7 +75,7 @@ class MixedRelaysIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void onPostgres() throws Exception {
         assertEachRowArrivesOnceInOrder(SharedDatabases.postgres().url());
     }
@@ -86,7 +86,7 @@ class MixedRelaysIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void onSqlite() throws Exception {
         assertEachRowArrivesOnceInOrder("jdbc:sqlite:" + directory.resolve("shop.db") + "?busy_timeout=60000");
     }

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** During a deployment, an application with the libraries of the previous release shares the outbox tables with one of this version. */
-@Tag("full")
+@Tag("release")
+@Tag("data")
 class PreviousOutboxIT {
     @Test
     @SuppressWarnings("try") // The old relay also ends before its block does.

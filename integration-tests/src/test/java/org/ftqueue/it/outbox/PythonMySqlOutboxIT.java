@@ -4,7 +4,7 @@ import org.ftqueue.outbox.TestedRelay;
 import org.junit.jupiter.api.Tag;
 
 /** Python's relay on MariaDB. */
-@Tag("full")
+@Tag("hunt")
 class PythonMySqlOutboxIT extends MySqlOutboxIT {
     @Override
     protected TestedRelay.Language language() {

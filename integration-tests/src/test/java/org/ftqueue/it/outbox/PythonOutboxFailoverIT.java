@@ -4,7 +4,7 @@ import org.ftqueue.outbox.TestedRelay;
 import org.junit.jupiter.api.Tag;
 
 /** Python's relay while a primary shows commits that its synchronous standby lacks. */
-@Tag("full")
+@Tag("hunt")
 class PythonOutboxFailoverIT extends OutboxFailoverIT {
     @Override
     TestedRelay.Language language() {

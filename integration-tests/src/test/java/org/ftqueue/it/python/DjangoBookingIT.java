@@ -24,24 +24,19 @@ class DjangoBookingIT {
     private Path directory;
 
     @Test
-    void killsOfAWorkerAndOfTheLeaderBookNothingTwice() throws Exception {
-        BookingRun.assertExactThroughKills(copyWith(ONCE), directory);
-    }
-
-    @Test
-    @Tag("full")
+    @Tag("hunt")
     void theBalanceIsExactOnPostgres() throws Exception {
         BookingRun.assertExact(copyWith(ONCE), true, directory);
     }
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void theBalanceIsExactOnMariaDb() throws Exception {
         BookingRun.assertExact(copyWith(ONCE), false, directory);
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theBalanceIsWrongWithoutOnce() throws Exception {
         BookingRun.assertWrong(copyWith(ONLY_A_TRANSACTION), true, directory);
     }

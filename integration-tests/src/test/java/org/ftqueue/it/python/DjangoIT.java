@@ -85,14 +85,14 @@ class DjangoIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void eachOrderHasOneReceiptAndOneCreditOnPostgresWhileEverythingIsKilled() throws Exception {
         Postgres database = SharedDatabases.postgres();
         runTheShop(database, "");
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void eachOrderHasOneReceiptAndOneCreditOnMySqlWhileEverythingIsKilled() throws Exception {
         MySql database = SharedDatabases.mariaDb();
         runTheShop(database, "?allowPublicKeyRetrieval=true");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code conf/python/batch.py} while its workers and the nodes get SIGKILL. */
-@Tag("full")
+@Tag("release")
 class PythonBatchIT {
     private static final Path PROGRAM = Python.repository().resolve("conf/python/batch.py");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

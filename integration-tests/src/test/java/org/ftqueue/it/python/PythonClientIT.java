@@ -39,7 +39,7 @@ class PythonClientIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void programsOfGeventEventletAndDjangoCanUseIt() throws Exception {
         run(UserEnvironment.at(home), "tests.hosts.test_green");
     }

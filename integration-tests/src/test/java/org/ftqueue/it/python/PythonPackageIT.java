@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Python client as users get it: installed by pip into a new virtual environment outside the repository, without a network. */
+@Tag("release")
+@Tag("packages")
 class PythonPackageIT {
     private static final Path BUILT = Distribution.ofSystemProperty().home();
     private static final String VERSION = BUILT.getFileName().toString().replace("ftqueue-", "");
@@ -103,7 +105,7 @@ class PythonPackageIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aCloneAGitUrlAndBothWheelsInstallTheSamePackage() throws Exception {
         Path clone = directory.resolve("clone");
         Files.createDirectories(clone.resolve("ratis-node"));
@@ -138,7 +140,7 @@ class PythonPackageIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void everyItemOfTheExamplesHasOneResultWhileWorkersAndNodesAreKilled() throws Exception {
         SharedCluster.PROCESSES.destroyQueues();
         TestCluster cluster = SharedCluster.PROCESSES.take();

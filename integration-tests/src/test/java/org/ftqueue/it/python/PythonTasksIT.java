@@ -45,7 +45,7 @@ class PythonTasksIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void eachJobOfAFastApiSiteMakesOneRequestAndRowAndEachDeadJobOneEvent() throws Exception {
         Postgres postgres = SharedDatabases.postgres();
         shell.set("POSTGRES_URL", postgres.url());
@@ -53,7 +53,7 @@ class PythonTasksIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theBackendKeepsDjangosContractOnTheNewestPython() throws Exception {
         assertPasses("ftq.python.newest", "test_django");
     }

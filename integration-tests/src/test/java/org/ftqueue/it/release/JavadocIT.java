@@ -19,12 +19,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.ftqueue.it.process.Distribution;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The Javadoc of the libraries shows their API and no internal type, and opens with an example that compiles. */
+@Tag("release")
+@Tag("packages")
 class JavadocIT {
     private static final List<String> LIBRARIES = JavaApi.LIBRARIES;
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs on Express behind HAProxy, while the application is killed three times, shows a login page, and the leader dies. */
-@Tag("full")
+@Tag("hunt")
 class RouteDeploymentIT {
     private static final int JOBS = 10_000;
     private static final int STAGES = 5;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * routes reject a job that runs beside itself.
  */
 @NeedsRoot
-@Tag("full")
+@Tag("hunt")
 class RouteReloadsIT {
     private static final int JOBS = 10_000;
     private static final int QUEUES = 15;

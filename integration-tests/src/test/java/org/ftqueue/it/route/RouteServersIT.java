@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Routes on Debian's web servers. */
 @NeedsRoot
-@Tag("full")
+@Tag("hunt")
 class RouteServersIT extends RouteFixture {
     private WebServers servers;
 

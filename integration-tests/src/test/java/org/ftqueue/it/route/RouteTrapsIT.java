@@ -385,7 +385,7 @@ class RouteTrapsIT extends RouteFixture {
 
     /** Each restart lasts until the crashing jobs are first in the queue again. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void jobsThatCrashTheApplicationDoNotBlockANewWorker() throws IOException {
         AtomicInteger crashes = new AtomicInteger();
         serve(job -> {

@@ -12,7 +12,7 @@ import org.ftqueue.Tier;
 
 /**
  * Searches for a text on which a pattern takes more than linear time. It repeats pieces of the pattern itself in short texts, and
- * tries the most expensive ones with 16 KiB, or 1 MiB in the third tier.
+ * tries the most expensive ones with 16 KiB, or 1 MiB with large counts.
  * Cost is counted in characters read, so the machine's load does not matter.
  *
  * @param searches whether the pattern is tried at every position, and not only against the whole text

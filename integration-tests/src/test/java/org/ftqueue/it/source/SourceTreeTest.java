@@ -29,6 +29,12 @@ class SourceTreeTest {
     /** A home directory that exists on one machine only. */
     private static final Pattern MACHINE_PATH = Pattern.compile("(?<![\\w.$}])/(home|Users|mnt)/\\w");
 
+    private static final Pattern TEST_METHOD =
+            Pattern.compile("^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate)\\b");
+
+    private static final Pattern NO_SEED =
+            Pattern.compile("new (Splittable)?Random\\(\\)|(?i:seed\\w* =|Random\\().*System\\.(nanoTime|currentTime)");
+
     private static final List<Path> MAIN = new ArrayList<>();
     private static final List<Path> TESTS = new ArrayList<>();
     private static final List<Path> TEXTS = new ArrayList<>();
@@ -109,6 +115,22 @@ class SourceTreeTest {
                         .distinct()
                         .map(directory -> directory.toString().replaceFirst(".*/src/main/java/", "")))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void mavenFindsEachTestClass() {
+        assertThat(TESTS)
+                .filteredOn(file -> read(file).stream().anyMatch(TEST_METHOD.asPredicate()))
+                .filteredOn(file -> read(file).stream().noneMatch(line -> line.matches("(public )?abstract class .*")))
+                .map(Path::toString)
+                .hasSizeGreaterThan(100)
+                .allMatch(file -> file.matches(".*Test\\.java|.*/integration-tests/.*IT\\.java"));
+    }
+
+    @Test
+    void eachRandomTestHasAFixedSeed() {
+        assertThat(TESTS).noneMatch(file -> read(file).stream().anyMatch(NO_SEED.asPredicate()));
+        assertThat("new Ran" + "dom()").matches(NO_SEED.asPredicate());
     }
 
     @Test

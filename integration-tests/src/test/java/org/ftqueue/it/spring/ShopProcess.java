@@ -14,10 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.it.install.OutsideBuild;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FreePorts;
-import org.ftqueue.it.process.Python;
 
 /** One instance of the example application, from its fat jar. Any thread may send requests. */
 final class ShopProcess implements AutoCloseable {
@@ -36,20 +34,6 @@ final class ShopProcess implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         process = builder.start();
-    }
-
-    /** Returns the jar of one source file, built with the POM of the example and the libraries of the distribution. */
-    static Path build(Path directory, String file, String source) throws Exception {
-        Path project = directory.resolve("application");
-        Path copy = project.resolve("src/main/java").resolve(file);
-        Files.createDirectories(copy.getParent());
-        Files.writeString(copy, source);
-        Files.copy(Python.repository().resolve("conf/spring/pom.xml"), project.resolve("pom.xml"));
-        Path home = Distribution.ofSystemProperty().home().toAbsolutePath().normalize();
-        try (OutsideBuild build = new OutsideBuild(directory)) {
-            build.maven(project, List.of("-ntp", "-Dftqueue.home=" + home, "-Dmaven.test.skip", "package"));
-        }
-        return project.resolve("target/shop.jar");
     }
 
     static List<String> command(Path jar, String... properties) {

@@ -26,26 +26,26 @@ class SpringBookingIT {
     private Path directory;
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void theBalanceIsExactOnPostgres() throws Exception {
         BookingRun.assertExact(build(ONCE), true, directory);
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theBalanceIsExactOnMariaDb() throws Exception {
         BookingRun.assertExact(build(ONCE), false, directory);
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void noJobFailsBehindPgBouncer() throws Exception {
         BookingRun.assertExactBehindPgBouncer(build(ONCE), directory);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("full")
+    @Tag("hunt")
     void theBalanceIsWrongWithoutOnce(boolean postgres) throws Exception {
         BookingRun.assertWrong(build(""), postgres, directory);
     }

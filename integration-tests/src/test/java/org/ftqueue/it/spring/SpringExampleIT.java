@@ -37,11 +37,14 @@ import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.tls.AccessKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of spring.md, built from the tar file: two instances on Spring Boot 4 with one database; in the third tier, one has 3.5. */
+/** The example of spring.md, built from the tar file: two instances on Spring Boot 4 with one database; with large counts, one has 3.5. */
+@Tag("release")
+@Tag("packages")
 class SpringExampleIT {
     @RegisterExtension
     static final Scenario SCENARIO =

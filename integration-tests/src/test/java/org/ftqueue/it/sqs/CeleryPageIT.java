@@ -23,6 +23,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Runs the program and the commands of the page about Celery, through a gateway to a node with TLS and access control. */
+@Tag("release")
 class CeleryPageIT {
     private static final String CELERY = System.getProperty("ftq.celery", "celery");
     private static final URI ENDPOINT = SqsPrograms.freeEndpoint();
@@ -175,7 +176,7 @@ class CeleryPageIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aWaitingTaskOfAPredefinedQueueHasThePagesTimeoutAndSurvivesRestartsOfWorkers() throws Exception {
         createQueue("celery-predefined");
         assertThat(ftq("ftq queue show celery-predefined -o table")).containsPattern("30 ?m");
@@ -203,7 +204,7 @@ class CeleryPageIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void routesPrefixResultsAndRetriesWorkThroughARestartOfNodeAndGateway() throws Exception {
         createQueue("celery-mail-out");
         writeApplication("""
@@ -234,7 +235,7 @@ class CeleryPageIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aTaskThatOutlastsItsVisibilityTimeoutIsDeletedWhenItSucceeds() throws Exception {
         createQueue("celery-slow");
         ftq("ftq queue set celery-slow --visibility-timeout 2s");

@@ -53,6 +53,7 @@ class SqsClientsIT {
     }
 
     @Test
+    @Tag("release")
     void theAwsCommandsOfThePageSendAMessage() throws Exception {
         String script = PageBlocks.of("clients/sqs.md", "text")
                 .get(0)
@@ -69,7 +70,7 @@ class SqsClientsIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theAwsCliSendsReceivesAndDeletes() throws Exception {
         String url = programs.aws("create-queue --queue-name cli");
         String id = programs.aws("send-message --message-body <größer>&+ --query MessageId --queue-url " + url);
@@ -84,6 +85,7 @@ class SqsClientsIT {
     }
 
     @Test
+    @Tag("release")
     void theJavaScriptSdkAndSqsConsumerWork() throws Exception {
         assertThat(programs.node(SqsPrograms.SOURCES.resolve("javascript-sdk.mjs"))
                         .finish())
@@ -91,6 +93,7 @@ class SqsClientsIT {
     }
 
     @Test
+    @Tag("release")
     void theActiveJobAdapterPushesOnceAndRunsJobsOnlyForItsWorker() throws Exception {
         SCENARIO.client().create(Label.of("default")).join();
         SCENARIO.client().create(Label.of("a b/ü")).join();

@@ -28,6 +28,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Programs that know one SQS endpoint, while nodes die and hang. */
+@Tag("release")
 class SqsFailoverIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.on(SharedCluster.PROCESSES);
@@ -75,7 +76,7 @@ class SqsFailoverIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void haproxyLeavesANodeThatHangs() throws Exception {
         programs.haproxy(endpoint, cluster);
         SqsTestQueue queue = SqsTestQueue.standard(sqs);
@@ -92,7 +93,7 @@ class SqsFailoverIT {
 
     /** Both queues have a visibility timeout of 30 minutes. So a job that runs twice was stored twice, and a hidden one never runs. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void celeryAndSqsConsumerRunEachJobOnceThroughTheGateway() throws Exception {
         programs.gateway(endpoint, cluster);
         SqsTestQueue jobs = SqsTestQueue.standard(sqs);
@@ -118,7 +119,7 @@ class SqsFailoverIT {
                         programs.node(SqsPrograms.EXAMPLES.resolve("producer.mjs")),
                         programs.node(SqsPrograms.EXAMPLES.resolve("consumer.mjs"))));
 
-        // The leader first: its successor is among the others, so in the third tier at least two leaders die.
+        // The leader first: its successor is among the others, so with large counts at least two leaders die.
         NodeId leader = cluster.awaitLeader();
         for (NodeId node : cluster.nodes().stream()
                 .sorted(Comparator.comparing(id -> !id.equals(leader)))

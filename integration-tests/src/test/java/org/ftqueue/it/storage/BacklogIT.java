@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with small heaps, whose queues are on disk. Every item that is consumed is checked, and so is the order. */
 @Alone
+@Tag("release")
 class BacklogIT {
     private static final int HEAP_MEBIBYTES = 96;
     private static final int ITEM_MEMORY_KIBIBYTES = 4_096;
@@ -83,7 +84,7 @@ class BacklogIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aClientOfTheLastReleaseNoticesNothing() throws InterruptedException {
         NumberedItems items = filled("old", PORTION_BYTES);
         awaitSnapshots();
@@ -97,7 +98,7 @@ class BacklogIT {
 
     /** Of each queue, one node loses a file and the next has a flipped byte, so one chunk has a single good copy. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void differentDamageOnAllNodesLosesNothing() {
         List<StoredChunks> nodes = chunks();
         List<NumberedItems> queues = new ArrayList<>();
@@ -127,7 +128,7 @@ class BacklogIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aChunkThatNoNodeHasStallsOnlyItsQueueUntilItsFileIsBack(@TempDir Path away) throws IOException {
         TestCluster cluster = SCENARIO.cluster();
         NumberedItems stalled = filled("stalled", PORTION_BYTES);
@@ -160,7 +161,7 @@ class BacklogIT {
 
     @Test
     @NeedsRoot
-    @Tag("full")
+    @Tag("hunt")
     void fullDisksRefusePushesLetConsumersTakeAndRecover() {
         try (TestCluster cluster =
                         TestCluster.start(Distribution.ofSystemProperty(), SPEC.withSmallDisks(DISK_MEBIBYTES));
@@ -191,7 +192,7 @@ class BacklogIT {
     /** The election timeout is long, so that the node with the large disk stays the leader. */
     @Test
     @NeedsRoot
-    @Tag("full")
+    @Tag("hunt")
     void twoSmallerDisksRefusePushesAndCanBeDrained() {
         ClusterSpec spec = SPEC.withSmallDisks(2 * DISK_MEBIBYTES).withElectionTimeout(1_500);
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), spec);

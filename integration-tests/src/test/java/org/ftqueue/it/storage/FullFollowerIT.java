@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** One of three disks fills while the others have space. Its node stays up and catches up by itself. */
 @NeedsRoot
+@Tag("release")
 class FullFollowerIT {
     /** A node keeps 12 MiB of it from entries that the others commit without it, and 3 MiB from all entries. */
     private static final int DISK_MEBIBYTES = 192;
@@ -67,13 +68,13 @@ class FullFollowerIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void itCatchesUpWhenItsItemsAreConsumedAndWhenSpaceIsFreed() {
         catchesUpTwice(SPILLING);
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theSameThroughGrpc() {
         catchesUpTwice(SPILLING.throughGrpc());
     }
@@ -103,7 +104,7 @@ class FullFollowerIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void consumersGoOnWhenTheLeaderDiesAndTheQuorumNeedsIt() {
         start(Distribution.ofSystemProperty(), SPILLING);
         items.pushBytes(PORTION_BYTES);
@@ -137,7 +138,7 @@ class FullFollowerIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theLeaderMayBeOfTheLastRelease() {
         start(Release.PREVIOUS.distribution(System.out::println), SPEC);
         NodeId full = cluster.followers().get(0);

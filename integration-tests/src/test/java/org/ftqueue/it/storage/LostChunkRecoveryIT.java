@@ -31,11 +31,13 @@ import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node of three is left, and one of its chunks is damaged. The operator goes on with the commands that the messages name. */
+@Tag("release")
 class LostChunkRecoveryIT {
     private static final int ITEM_BYTES = 1_024;
     private static final int ITEMS = 200;

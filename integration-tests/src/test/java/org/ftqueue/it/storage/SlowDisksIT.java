@@ -39,7 +39,7 @@ class SlowDisksIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aLeaderIsElectedAndCommitsWithFsyncsOfTwoSeconds() {
         TestCluster cluster = SCENARIO.cluster();
         Roles roles = Roles.of(cluster);
@@ -56,7 +56,7 @@ class SlowDisksIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aSlowLeaderIsNamedAndHandsOver(@TempDir Path home) {
         TestCluster cluster = SCENARIO.cluster();
         NodeId slow = cluster.awaitLeader();

@@ -40,10 +40,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes as containers of 512 MiB and one core run them. Producers have more bytes in flight than the default heap holds. */
-@Tag("full")
 @NeedsRoot
 @Alone
 @Timeout(900)
+@Tag("release")
 class SmallContainerIT {
     private static final Label JOBS = Label.of("jobs");
     private static final int DISK_MEBIBYTES = 1_024;

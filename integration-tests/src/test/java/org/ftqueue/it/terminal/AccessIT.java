@@ -22,10 +22,12 @@ import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Access control is enabled while clients work, outlives the leader, and does not lock out those who have the machine. */
+@Tag("release")
 class AccessIT {
     private static final QueueRef INVOICES = QueueRef.of(Label.of("invoices"));
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What goes wrong in front of a real cluster is told in one line that is always the same; {@code ~} is the home directory. */
+@Tag("release")
 class BadInputIT {
     private static final String NO_QUEUE = "there is no queue with label 'nosuch' (NO_SUCH_QUEUE)";
     private static final String NO_ID = "there is no queue with id 99999 (NO_SUCH_QUEUE)";

@@ -9,11 +9,13 @@ import java.util.List;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node in a network namespace of its own, on a machine that is not quite ready for it. */
 @NeedsRoot
+@Tag("release")
 class BootTroubleIT {
     @Test
     void aLateAddressIsRetryableAndAnUnreadLogStopsNothing(@TempDir Path home) throws IOException {

@@ -12,10 +12,12 @@ import java.util.regex.Pattern;
 import org.ftqueue.it.release.JsonNames;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code chaos} on real processes. {@code ChaosPlanTest} has the properties of all plans. */
+@Tag("release")
 class ChaosIT {
     private final Path home;
     private final String directory;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** People who talk to each other on real terminals, over three real nodes. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class ChatIT {
     private static final String CONTROL_C = "\u0003";
     private static final String CONTROL_D = "\u0004";
@@ -98,7 +99,7 @@ class ChatIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void loggingInElsewhereEndsTheConversation() {
         accounts("gina");
         TerminalSession first = open("gina");
@@ -110,7 +111,7 @@ class ChatIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void controlCLogsOutAtOnce() {
         accounts("hana");
         TerminalSession hana = open("hana");
@@ -121,7 +122,7 @@ class ChatIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theShellKeepsALogin() {
         accounts("iris", "jane");
         TerminalSession shell = DESK.shell();

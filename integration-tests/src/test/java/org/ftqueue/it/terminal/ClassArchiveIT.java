@@ -13,9 +13,12 @@ import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An archive of classes makes {@code ftq} quicker and changes nothing else. */
+@Tag("release")
+@Tag("packages")
 class ClassArchiveIT {
     private static final Distribution INSTALLED = Distribution.ofSystemProperty();
 

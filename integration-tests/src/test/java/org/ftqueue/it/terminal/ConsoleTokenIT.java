@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.it.process.SharedCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The token that {@code ftq console} prints opens the items of its node, and is stored in one file only. */
+@Tag("release")
 class ConsoleTokenIT {
     @RegisterExtension
     static final Desk DESK = new Desk(SharedCluster.PROCESSES);

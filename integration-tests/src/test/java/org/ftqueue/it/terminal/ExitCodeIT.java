@@ -19,6 +19,7 @@ import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.shell.environment.ExitCode;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What real processes tell their caller: one test for each exit code. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class ExitCodeIT {
     @RegisterExtension
     static final Desk DESK = new Desk(SharedCluster.THREE_NODES);

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shell on a terminal in front of a real cluster: keys go in, and what counts is what is on the screen. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class InteractiveShellIT {
     private static final String CONTROL_C = "\u0003";
     private static final String CONTROL_D = "\u0004";
@@ -90,7 +91,7 @@ class InteractiveShellIT {
 
     @Test
     @OnProcesses
-    @Tag("full")
+    @Tag("hunt")
     void aPushThatIsCancelledWithoutAQuorumTellsItsRequest() {
         TerminalSession shell = DESK.terminal(160, 24, Desk.XTERM, DESK.environment(), "--deadline", "60s");
         shell.awaitCursorAfter("> ");
@@ -146,7 +147,7 @@ class InteractiveShellIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void watchRunsUntilControlC() {
         TerminalSession shell = DESK.shell();
         shell.awaitCursorAfter("> ");
@@ -178,7 +179,7 @@ class InteractiveShellIT {
 
     @ParameterizedTest
     @CsvSource({"200, 50", "20, 5"})
-    @Tag("full")
+    @Tag("hunt")
     void anySizeOfTerminalWillDo(int columns, int rows) {
         TerminalSession shell = DESK.terminal(columns, rows, Desk.XTERM, DESK.environment());
         shell.await("the prompt", screen -> screen.beforeCursor().endsWith("> "));
@@ -190,7 +191,7 @@ class InteractiveShellIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aWideTerminalShowsEveryNodeInOneLine() {
         TerminalSession shell = DESK.terminal(200, 50, Desk.XTERM, DESK.environment());
         shell.awaitCursorAfter("> ");
@@ -203,7 +204,7 @@ class InteractiveShellIT {
 
     /** Nothing but the launcher can tell such a command how wide the terminal is. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theTableOfASingleCommandFitsTheTerminalToo() {
         TerminalSession command = DESK.terminal(80, 24, Desk.XTERM, DESK.environment(), "cluster", "status");
         assertThat(command.awaitEnd()).isZero();
@@ -214,7 +215,7 @@ class InteractiveShellIT {
 
     /** The shell hears of the new size while it obeys Enter, now and then. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aTerminalMayChangeItsSizeAtAnyMoment() {
         TerminalSession shell = DESK.shell();
         DESK.awaitPrompt(shell);
@@ -245,7 +246,7 @@ class InteractiveShellIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void coloursCanBeTurnedOff() {
         UserEnvironment nobodyThere = DESK.environment().with("FTQ_CONNECT", "127.0.0.1:1");
         TerminalSession colourful = DESK.terminal(80, 24, Desk.XTERM, nobodyThere);

@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The signal comes as soon as the first node exists, while the demo may still be starting the others. */
+@Tag("release")
 class InterruptedDemoIT {
     @ParameterizedTest
     @CsvSource({"demo, INT, 130", "causal demo, TERM, 143"})

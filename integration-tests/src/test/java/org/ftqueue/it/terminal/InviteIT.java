@@ -201,7 +201,7 @@ class InviteIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aDjangoWorkerRelaysWhatAProducerHasCommitted() throws Exception {
         Postgres postgres = SharedDatabases.postgres();
         Database database = new Database(true, postgres.port());

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code app isolate} on real nodes. Two are enough for a leader whose address a client must learn. */
+@Tag("release")
 class IsolatedProgramsIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("ftq.repository"));
 

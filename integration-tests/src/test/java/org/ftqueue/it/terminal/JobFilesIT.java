@@ -226,7 +226,7 @@ class JobFilesIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void thePageRunsAsShown() throws IOException {
         List<String> steps = List.of(String.join("", PageBlocks.of("jobs/files.md", "console"))
                 .substring("$ ".length())

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node on a machine of its own runs G1, which rounds large arrays up to whole regions. The other tests run the serial collector. */
-@Tag("full")
+@Tag("hunt")
 class LargestItemsIT {
     private static final int HEAP_MEBIBYTES = 512;
 

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.shell.environment.ExitCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who starts a cluster with {@code --tls} need not think of certificates again. */
+@Tag("release")
 class LocalTlsIT {
     @TempDir
     private Path directory;

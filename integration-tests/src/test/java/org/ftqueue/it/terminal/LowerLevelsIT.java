@@ -23,6 +23,7 @@ import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.SmallDisk;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.statemachine.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator can do with a recorded cluster of each level, and what is refused until its level is raised. */
+@Tag("release")
+@Tag("data")
 class LowerLevelsIT extends RecordedClusters {
     /** A node keeps an eighth of such a disk free. */
     private static final int DISK_MEBIBYTES = 128;

@@ -72,7 +72,7 @@ class ManualExamplesIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theShellAndJavaAddTheSameSchedule() throws IOException {
         run(PageBlocks.of("jobs/schedules.md", "console").get(0).replaceAll("(?m)^\\$ ", ""));
         assertThat(done("schedule list")).contains("report").doesNotContain("cleanup");

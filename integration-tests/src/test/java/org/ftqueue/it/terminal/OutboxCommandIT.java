@@ -74,7 +74,7 @@ class OutboxCommandIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void thePageWorksOnMySql() throws Exception {
         MySql server = SharedDatabases.mariaDb();
         Sql.run(server.dataSource(), "CREATE USER relay@localhost IDENTIFIED BY '" + PASSWORD + "'");

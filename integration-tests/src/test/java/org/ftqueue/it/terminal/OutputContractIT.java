@@ -143,7 +143,7 @@ class OutputContractIT {
 
     @ParameterizedTest
     @MethodSource("answers")
-    @Tag("full")
+    @Tag("hunt")
     void plainIsBareValues(Row row) {
         assertThat(tried(row, List.of()).out()).matches(row.plain());
     }
@@ -160,7 +160,7 @@ class OutputContractIT {
 
     @ParameterizedTest
     @MethodSource("quickAnswers")
-    @Tag("full")
+    @Tag("hunt")
     void jsonHasWhatTablesShow(Row row) throws IOException {
         JsonFields json = JsonFields.of(tried(row, List.of("-o", "json")).out());
         run(row.before());
@@ -177,7 +177,7 @@ class OutputContractIT {
 
     @ParameterizedTest
     @MethodSource("quickAnswers")
-    @Tag("full")
+    @Tag("hunt")
     void csvHasAHeadingAndRowsAsWide(Row row) throws IOException {
         String csv = tried(row, List.of("-o", "csv")).out();
         JsonFields json = JsonFields.of(tried(row, List.of("-o", "json")).out());

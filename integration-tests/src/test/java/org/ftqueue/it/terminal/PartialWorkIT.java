@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A command of several requests says at a signal or an error how far it came, and its advice completes the work. */
+@Tag("release")
 class PartialWorkIT {
     @RegisterExtension
     static final Desk DESK = new Desk(SharedCluster.PROCESSES);
@@ -85,7 +86,7 @@ class PartialWorkIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void anImportGoesOnAfterAnUnknownOutcome() throws Exception {
         String command = importInto("unknown");
         List<NodeId> followers = DESK.cluster().followers();

@@ -8,11 +8,13 @@ import java.util.List;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A partition as a person makes one from the shell: three real processes, whose links are cut and healed. */
+@Tag("release")
 class PartitionIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path home;

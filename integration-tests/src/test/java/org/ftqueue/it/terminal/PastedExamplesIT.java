@@ -69,7 +69,7 @@ class PastedExamplesIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void noExampleChangesAQueueThatItDoesNotName() throws Exception {
         List<String> examples = Stream.concat(
                         footers(FtqRoot.tree(ftq.environment())), PageBlocks.all().values().stream())

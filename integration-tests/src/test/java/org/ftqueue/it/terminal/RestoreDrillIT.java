@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secured cluster loses all three disks, and comes back by the commands of the page about backups and the shipped units. */
-@Tag("full")
+@Tag("hunt")
 class RestoreDrillIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("ftq.repository"));
     private static final Path STAND_INS =

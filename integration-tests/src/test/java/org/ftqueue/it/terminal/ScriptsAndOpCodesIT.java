@@ -9,10 +9,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What scripts and op codes do with real processes, signals and a cluster. */
+@Tag("release")
 class ScriptsAndOpCodesIT {
     private static final String TEXT = "I'm in  #5; don't | \"wait\"";
 

@@ -136,7 +136,7 @@ class SharedByTeamsIT {
         return grants;
     }
 
-    /** The third tier also takes each single right away. */
+    /** A hunt also takes each single right away. */
     @Test
     void eachGrantOfTheManualWorksAndReachesNoOtherTeam() throws Exception {
         Map<String, List<Grant>> documented = grantsOfTheManual();
@@ -162,7 +162,7 @@ class SharedByTeamsIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void noGrantOfTheManualWorksWithOneRightLess() throws Exception {
         for (Map.Entry<String, List<Grant>> each : grantsOfTheManual().entrySet()) {
             for (Grant dropped : each.getValue()) {

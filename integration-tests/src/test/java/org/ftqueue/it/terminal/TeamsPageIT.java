@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two teams follow the page on sharing a cluster, in a real shell, while both insert jobs into their outboxes. */
-@Tag("full")
+@Tag("hunt")
 class TeamsPageIT {
     private static final String PAGE = "operating/teams.md";
     private static final List<String> TEAMS = List.of("shop", "billing");

@@ -11,10 +11,12 @@ import java.util.stream.Stream;
 import org.ftqueue.it.release.JsonNames;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a temporary cluster and a load leave behind, however their script ends. Most use a group, whose members start quickest. */
+@Tag("release")
 class TemporaryClusterIT {
     private static final String GROUP = "sequencer local start --temporary --members ";
 

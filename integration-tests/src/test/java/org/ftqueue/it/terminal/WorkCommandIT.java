@@ -202,7 +202,7 @@ class WorkCommandIT {
 
     /** The reader reads nothing, and ends when the worker has. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void outputThatIsNotReadKeepsNeitherTheProgramNorTheWorkerAlive() {
         allowOneDelivery();
         ftq.run("queue", "push", "tasks", "a");
@@ -240,7 +240,7 @@ class WorkCommandIT {
 
     /** The reader begins when the program's own timeout has ended it. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aTimeoutOfTheProgramItselfBehindAStalledReaderUsesUpNoDelivery() {
         allowOneDelivery();
         ftq.run("queue", "push", "tasks", "a");
@@ -252,7 +252,7 @@ class WorkCommandIT {
 
     /** The reader pauses after each 100 kB. The good item prints nothing, and runs while the other one is a suspect. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void anItemWhoseReaderIsSlowInTwoRunsUsesUpNoDelivery() {
         allowOneDelivery();
         ftq.run("queue", "push", "tasks", "large", "good");
@@ -264,7 +264,7 @@ class WorkCommandIT {
 
     /** The reader reads nothing during both runs of the large item, and reads the output of the small one between them. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void anItemWhoseReaderStopsInTwoRunsUsesUpNoDelivery() {
         allowOneDelivery();
         ftq.run("queue", "push", "tasks", "large", "small");

@@ -43,6 +43,7 @@ import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.sqs.SecuredSqsNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tries every kind of refusal in virtual time.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("release")
 class BadJobsIT {
     private static final int HEALTHY = 5;
 

@@ -134,7 +134,7 @@ class RequestLimitsTest {
         assertThat(cluster.list(queue("d2"), ItemFilter.ALL)).isEmpty();
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void aQueueLeasesAMillionJobs() {
         Take take = new Take(List.of(JOBS), QueueCommand.MAX_BATCH, HOUR_MILLIS);
@@ -150,7 +150,7 @@ class RequestLimitsTest {
         assertThat(cluster.call(DeliveryOps.TAKE, take)).hasSize(1);
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void belowLevelFourAQueueDelaysAMillionJobs() {
         ItemRig old = ItemRig.at(Level.THIRD);
@@ -165,7 +165,7 @@ class RequestLimitsTest {
         old.apply(oneMore);
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @Test
     void aQueueRemembersAMillionPushKeys() {
         for (int first = 0; first < QueueCommand.MAX_PUSH_KEYS; first += Transaction.MAX_OPERATIONS) {

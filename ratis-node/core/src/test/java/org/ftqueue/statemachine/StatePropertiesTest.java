@@ -49,7 +49,7 @@ class StatePropertiesTest {
                 .flatMap(StatePropertiesTest::kinds)
                 .distinct()
                 .toList();
-        // Each seed makes half of the kinds rare, so only the seeds of the third tier must have all.
+        // Each seed makes half of the kinds rare, so only the seeds of -Pfull must have all.
         LongStream.of(Tier.seeds(100))
                 .takeWhile(seed -> !applied.containsAll(all))
                 .forEach(seed -> {

@@ -34,6 +34,7 @@ import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The steps of {@code docs/operating/security.md} from the CA of {@code ftq cert} to a company's, while clients push and pop. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class AuthorityChangeTest {
     private static final int ROUNDS_OF_EACH_STEP = 10;
 

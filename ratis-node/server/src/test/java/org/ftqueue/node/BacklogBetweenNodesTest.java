@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A backlog on disk reaches a node that was away or is new. Then the others lose their chunks, and every item still comes. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class BacklogBetweenNodesTest {
     private static final Label LABEL = Label.of("jobs");
     private static final QueueRef JOBS = QueueRef.of(LABEL);
@@ -69,7 +70,7 @@ class BacklogBetweenNodesTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aFollowerCatchesUpUnderLoadThroughGrpc() throws Exception {
         catchUpUnderLoad(true);
     }

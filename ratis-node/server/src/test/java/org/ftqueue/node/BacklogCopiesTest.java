@@ -52,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A backlog on disk outlives its cluster, in a backup or on the disks that are left. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class BacklogCopiesTest {
     private static final Path FIXTURE = Path.of("src/test/resources/backup-with-chunks.ftqb");
     private static final int FIXTURE_ITEMS = 12;
@@ -163,7 +164,7 @@ class BacklogCopiesTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aNodeThatCannotStartMakesNoMajorityButGivesItsChunksAndItsLog() throws Exception {
         try (ThreeNodes cluster = cluster("old", 3).startAll()) {
             FtqClient client = cluster.patientClient();

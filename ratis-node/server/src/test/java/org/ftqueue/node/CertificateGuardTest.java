@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Members and revocations, in clusters with access control under a company's intermediate CA. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class CertificateGuardTest {
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
@@ -287,7 +288,7 @@ class CertificateGuardTest {
 
     /** A full list interrupts the replacement between its steps, where the old machine must not get the id back. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void anInterruptedReplacementAddsNobodyUntilTheOldCertificateIsRevoked() throws Exception {
         start(3);
         IntStream.range(0, RevokedCertificate.MAX_COUNT)
@@ -344,7 +345,7 @@ class CertificateGuardTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aRecoveredClusterRefusesItsLostNodeAndTakesANewOne() throws Exception {
         start(2);
         Path survivor = directory.resolve("data/n1");
@@ -371,7 +372,7 @@ class CertificateGuardTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void aNodeThatMissedAReinstatementFollowsTheLeaderWithThatCertificate() throws Exception {
         start(3);
         ClusterAdmin members = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);

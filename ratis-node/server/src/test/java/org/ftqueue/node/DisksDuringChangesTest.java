@@ -25,6 +25,7 @@ import org.ftqueue.ordering.raft.HangingDisk;
 import org.ftqueue.ordering.raft.StoppedLog;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Changes of members that meet a disk which was full, hangs or is lost. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class DisksDuringChangesTest {
     @TempDir
     Path data;

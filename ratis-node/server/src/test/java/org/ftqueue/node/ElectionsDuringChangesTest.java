@@ -21,6 +21,7 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.internal.cluster.Membership;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Schedules in which Ratis' own handling of members gives two leaders, or none. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class ElectionsDuringChangesTest {
     private static final NodeId N4 = new NodeId("n4");
 

@@ -22,6 +22,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.internal.cluster.Membership;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,11 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each change of members is interrupted at each of its steps, in each way. The operator's command must succeed, a remaining majority must
- * serve meanwhile, and no item may be lost. The seed draws the transport, and which node gets the step's entry. The second tier runs
+ * serve meanwhile, and no item may be lost. The seed draws the transport, and which node gets the step's entry. CI runs
  * one case of each change.
  */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class InterruptedChangesTest {
     @TempDir
     Path data;

@@ -18,6 +18,7 @@ import org.ftqueue.certificate.CertifiedKey;
 import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.tls.Tls;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Keys that BoringSSL cannot verify, beside keys that it can. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class KeyTypesTest {
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");

@@ -108,7 +108,7 @@ class PeerAnswersTest {
 
     /** A log from another time does not know the members; one node that was removed or lost must not have that power. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void nodesThatOnlyTheConfigurationListsRefuseNoStartAndStopANodeOnlyAsItsMajority() throws Exception {
         foundAndStop(1);
         cluster.configureAnother();

@@ -22,6 +22,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.internal.cluster.Membership;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each step of a change needs a majority of the resulting members that stores entries. n1 leads. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class QuorumOfChangesTest {
     @TempDir
     Path data;

@@ -19,6 +19,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A follower that returns to a quiet cluster, in the same term, replays a log that is larger than its heap. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 final class ReplayHeapTest {
     private static final int HEAP_MEBIBYTES = 96;
     private static final int ITEM_BYTES = 256 << 10;

@@ -66,7 +66,7 @@ class FullClusterTest {
         full.assertDrainable();
     }
 
-    @Tag("full")
+    @Tag("hunt")
     @ParameterizedTest
     @MethodSource("commands")
     void aRepeatedCommandLeavesSmallQueuesWorkingAndTheClusterDrainable(Class<?> command, Resource resource) {

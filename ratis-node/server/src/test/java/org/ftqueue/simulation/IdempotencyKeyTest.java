@@ -98,7 +98,7 @@ class IdempotencyKeyTest {
 
     /** The bug adds a millisecond after the given text. */
     @ParameterizedTest
-    @Tag("full")
+    @Tag("hunt")
     @CsvSource(delimiter = '|', textBlock = """
             items/FreshItems   | TimeOfDay.UNKNOWN : item.pushedAtMillis()
             items/IndexEntry   | = item.pushedAtMillis()

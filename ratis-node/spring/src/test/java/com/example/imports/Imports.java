@@ -7,7 +7,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The application of {@code SpringImportIT}. */
+/** The Spring job of {@code jobs/long-jobs.md}, so that it compiles. */
 @SpringBootApplication
 public class Imports {
     private final JdbcTemplate database;

@@ -1,6 +1,5 @@
 package org.ftqueue.it.load.chat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -18,11 +17,7 @@ import org.ftqueue.it.load.ClientRecorder;
 
 /** The history of all chat clients of one scenario. */
 public final class ChatRecorder extends ClientRecorder<ChatEvent> {
-    /** Through failover and restart of five JVMs; this is only where patience ends. */
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
-
     private final Queue<Shown> shown = new ConcurrentLinkedQueue<>();
-    private final AtomicLong shownCount = new AtomicLong();
     private final AtomicLong texts = new AtomicLong();
 
     /** @param clock nanoseconds, for example those of the log of faults */
@@ -55,12 +50,6 @@ public final class ChatRecorder extends ClientRecorder<ChatEvent> {
     /** To be called in the order in which a client shows. */
     void record(Shown message) {
         shown.add(message);
-        shownCount.incrementAndGet();
-    }
-
-    /** Waits until so many further messages were sent, pushed and shown. */
-    public void awaitFurtherShown(long count) {
-        awaitFurther(count, "messages", shownCount, PATIENCE);
     }
 
     public ChatHistory history() {

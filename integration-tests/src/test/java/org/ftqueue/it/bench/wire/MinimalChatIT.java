@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The small chat clients that the comparison counts and measures, each against a real node. */
 @Timeout(Waits.TEST_SECONDS)
+@Tag("release")
 class MinimalChatIT {
     private static final int PATIENCE_MILLIS = Waits.MILLIS;
     private static final Duration PATIENCE = Duration.ofMillis(PATIENCE_MILLIS);
@@ -130,7 +131,7 @@ class MinimalChatIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void theComparisonCanDoWhatItMeasures() throws IOException {
         List<Subject> subjects = Stream.concat(Subject.ofQueues().stream(), Subject.ofChat().stream())
                 .flatMap(List::stream)

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A bug each in outcomes, done items, unique keys and batches, which the seeds of {@link QueueModelTest} must find. */
 @Slow
-@Tag("full")
+@Tag("hunt")
 class JobMutantsTest {
     enum Mutant {
         A_RELEASE_AFTER_THE_LEASE_EXPIRED_COUNTS_AGAIN(

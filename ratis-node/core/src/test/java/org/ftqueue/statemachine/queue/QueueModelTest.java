@@ -207,7 +207,7 @@ class QueueModelTest {
     /** These queues have many chunks, tombstones and runs, and are compacted. */
     @ParameterizedTest
     @CsvSource({"false,1", "true,1", "true,90"})
-    @Tag("full")
+    @Tag("hunt")
     void itDoesSoForLongQueues(boolean spills, int upgradeAt) throws IOException {
         for (long seed : Tier.seeds(Math.max(1, SEEDS / 16))) {
             Random random = new Random(new Random(seed).nextLong());

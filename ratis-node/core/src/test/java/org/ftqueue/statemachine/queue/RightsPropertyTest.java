@@ -88,7 +88,7 @@ class RightsPropertyTest {
 
     /** Level 2 must answer as FTQueue 0.2.0 does, and so shows that this test finds both of its ways round the rights. */
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void atLevelTwoItFindsWhatTheReleaseAllowed() throws IOException {
         assertThat(violations(Level.SECOND, new TreeSet<>()))
                 .anyMatch(violation -> violation.contains(" adds "))

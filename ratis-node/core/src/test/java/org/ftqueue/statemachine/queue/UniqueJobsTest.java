@@ -163,7 +163,7 @@ class UniqueJobsTest extends JobScenario {
     }
 
     @Test
-    @Tag("full")
+    @Tag("hunt")
     void oneKeyTooManyIsRejected() throws IOException {
         ItemId first = push("a", UNIQUE);
         for (int i = 1; i < QueueCommand.MAX_PUSH_KEYS; i++) {

@@ -8,7 +8,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 
-/** The Python worker in the {@link WorkerSimulation}. It is in the second tier, since the first needs no Python. */
+/** The Python worker in the {@link WorkerSimulation}. It is left to CI, since {@code mvn verify} needs no Python. */
 @Slow
 class PythonWorkerSimulationTest {
     @Test

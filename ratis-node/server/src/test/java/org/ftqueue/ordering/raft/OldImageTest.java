@@ -21,6 +21,7 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** One node comes back from an older copy of its directory, while another was down. Only the third has the newest entries. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class OldImageTest {
     private static final int SNAPSHOT_ENTRIES = 100;
 

@@ -18,6 +18,7 @@ import org.ftqueue.internal.cluster.ClusterChange;
 import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.ftqueue.report.Leadership;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Three real engines, of which one or all wait for their disks. */
 @Timeout(Waits.TEST_SECONDS)
 @Slow
+@Tag("release")
 class StalledLeaderTest {
     @TempDir
     Path data;
