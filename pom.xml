@@ -673,7 +673,8 @@
       </activation>
       <properties>
         <spotless.check.skip>false</spotless.check.skip>
-        <lint.paths>-XepExcludedPaths:.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
+        <lint.only>.*</lint.only>
+        <lint.paths>-XepExcludedPaths:(?!${lint.only}).*|.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
         <!-- These ask for Guava or Error Prone's annotations, or object to byte[] items, literal addresses and values()[i]. -->
         <lint.off>-Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:EnumOrdinal:OFF</lint.off>
       </properties>

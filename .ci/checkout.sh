@@ -14,6 +14,11 @@ test-classes() {
   find ratis-node shell integration-tests -name target -prune -o -regex '.*/src/test/java/.*\(Test\|IT\)\.java' -print
 }
 
+# Copies the checkout without its build into the new directory $1.
+copy-to() {
+  mkdir "$1" && tar -c --exclude=target --exclude=.git . | tar -x -C "$1"
+}
+
 prepare() {
   [ "$(id -u)" = 0 ] || refuse "this script installs packages, and the tests mount file systems; run it as root"
   umask 022

@@ -21,4 +21,6 @@ stage() {
 
 print-durations() {
   printf '==== durations\n%s%3d min %02d s  in all\n' "$durations" $((SECONDS / 60)) $((SECONDS % 60))
+  echo "==== CPU time (user, system) of this script, and of its programs"
+  times
 }

@@ -54,7 +54,8 @@ public final class RecordedHome implements AutoCloseable {
         String recordedChecksum = checksumOfLocalCluster();
         try (Stream<Path> tree = Files.walk(directory)) {
             for (Path file : tree.toList()) {
-                if (WITH_PLACES.matcher(file.getFileName().toString()).matches()) {
+                if (Files.isRegularFile(file)
+                        && WITH_PLACES.matcher(file.getFileName().toString()).matches()) {
                     move(file);
                 }
             }
