@@ -611,6 +611,25 @@ public sealed interface QueueCommand {
     /** Admits the records of {@link JobCommand}, which are in another file. */
     sealed interface OnJob extends QueueCommand permits JobCommand {}
 
+    /**
+     * Names the database of a relay's queue, and gives the queue its first checkpoint if it has none. For FTQueue's own relays. Answer: nothing.
+     *
+     * @param database for people; it decides nothing
+     * @param inMemory whether the database ends with its process, so that a missing relay is not reported
+     */
+    record OpenOutbox(Label checkpointQueue, Label database, boolean inMemory) implements QueueCommand {}
+
+    /** Changes which databases the relays of this cluster may claim. For FTQueue's own shell. Answer: nothing. */
+    record ChangeClaims(Change change) implements QueueCommand {
+        /** The change. Its ordinal is stored. */
+        public enum Change {
+            /** Relays take the databases of the cluster from which this one was restored, and paused checkpoints are resumed. */
+            ADOPT_RESTORED,
+            /** Any other cluster may take the databases that this one claims from now on. */
+            BECOME_TEMPORARY
+        }
+    }
+
     /** One of {@link SqsCommands}. */
     sealed interface Sqs extends QueueCommand
             permits SqsCommands.SqsSetQueue,
@@ -706,6 +725,14 @@ public sealed interface QueueCommand {
 
         /** Answer: the {@link GroupHold} of this group, if it waits for a dead letter. */
         record HoldOfGroup(QueueRef queue, Label group) implements Query {}
+
+        /**
+         * Answer: the cluster's id as an owner of databases, and a page of the relays' checkpoints. For FTQueue's own relays and shell.
+         *
+         * @param only the one checkpoint's queue to report; empty for all that the caller may read
+         * @param afterId the page has the queues with higher ids
+         */
+        record Outboxes(Optional<Label> only, int afterId) implements Query {}
 
         /** Answer: the {@link QueueLimits} in force. */
         record Limits() implements Query {}

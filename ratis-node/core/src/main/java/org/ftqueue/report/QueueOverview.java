@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.internal.queue.OutboxReport;
 
 /**
  * All queues as one node has them, at a length that does not grow with their number.
@@ -16,6 +17,7 @@ import org.ftqueue.api.QueueTraffic;
  * @param traffic of all queues together
  * @param standstillsOfOthers by cause, the longest standstill in milliseconds among the others that are stuck
  * @param stuckCount how many of all queues are stuck
+ * @param checkpoints of outbox relays; of many, first those that lack a relay
  */
 public record QueueOverview(
         List<Ranked> queues,
@@ -25,12 +27,13 @@ public record QueueOverview(
         QueueTraffic traffic,
         JobFigures jobs,
         Map<String, Long> standstillsOfOthers,
-        int stuckCount) {
+        int stuckCount,
+        List<OutboxReport.Entry> checkpoints) {
 
     /** An overview in which no queue is stuck. */
     public QueueOverview(
             List<Ranked> queues, Others others, long pushed, long popped, QueueTraffic traffic, JobFigures jobs) {
-        this(queues, others, pushed, popped, traffic, jobs, Map.of(), 0);
+        this(queues, others, pushed, popped, traffic, jobs, Map.of(), 0, List.of());
     }
 
     /**

@@ -108,6 +108,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         stampNanos = Math.max(stampNanos, entry.stampNanos());
         sessions.expire(stampNanos);
         queues.entryBegins(index / ERA, entry.crc(), entry.dayMillis());
+        renewOwner();
         queues.countOutage(stampNanos, entry.dayMillis());
         access.entryBegins(stampNanos, elapsedBeforeNanos, elapsedNanos(), level);
         queues.timePasses(stampNanos, access::excusedBeforeNanos);
@@ -381,6 +382,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                 raiseTo(Level.NINTH);
                 access.beginWith(Founding.ADMIN);
             }
+            renewOwner();
             return queues.apply(at, stampNanos, QueueOps.encode(new SetLimits(founding.limits())));
         } catch (WireException e) {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
@@ -398,7 +400,14 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             throw NewerVersionException.of("the cluster", next);
         }
         raiseTo(next);
+        renewOwner();
         return new Outcome.Applied(at, LevelCodec.encode(level));
+    }
+
+    private void renewOwner() {
+        if ((clusterId.getMostSignificantBits() | clusterId.getLeastSignificantBits()) != 0) {
+            queues.renewOwner(clusterId, index / ERA, stampNanos);
+        }
     }
 
     /** Raises the level outside any entry, and returns whether it was lower. The new state depends on the old one alone. */

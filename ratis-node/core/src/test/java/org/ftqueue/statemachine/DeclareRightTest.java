@@ -184,7 +184,7 @@ class DeclareRightTest {
         assertThat(grants())
                 .filteredOn(grant -> !before.contains(grant))
                 .containsExactly(new AccessGrant("shop", Rights.parse("read,push,take,declare"), RELAY));
-        assertApplied(send(SHOP, new QueueCommand.Push(ref(RELAY), List.of(Item.of("x")))));
+        assertApplied(send(SHOP, new QueueCommand.Push(ref(RELAY), List.of(new byte[] {1}))));
         assertNeeds("'manage'", send(SHOP, new QueueCommand.Purge(ref(RELAY))));
     }
 

@@ -27,6 +27,7 @@ import org.ftqueue.internal.wire.datagram.RequestList;
 import org.ftqueue.internal.wire.queue.BatchCodec;
 import org.ftqueue.internal.wire.queue.GroupCodec;
 import org.ftqueue.internal.wire.queue.ItemCodec;
+import org.ftqueue.internal.wire.queue.OutboxOps;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.internal.wire.queue.ScheduleCodec;
@@ -88,6 +89,7 @@ enum Decoders {
     BATCH("BatchCodec.decodeInfo", BatchCodec::decodeInfo, Stream.of("reply-batch", "reply-batch-blocked")),
     BATCHES("BatchCodec.decodePage", BatchCodec::decodePage, Stream.of("reply-batches")),
     GROUPS("GroupCodec.decodePage", GroupCodec::decodePage, Stream.of("reply-groups", "reply-groups-paused")),
+    OUTBOXES("OutboxOps.decodeReport", OutboxOps::decodeReport, Stream.of("reply-outboxes")),
     GROUP_HOLD("GroupCodec.decodeHold", GroupCodec::decodeHold, Stream.of("reply-group-hold")),
     GROUP_STEP("GroupCodec.decodeStep", GroupCodec::decodeStep, Stream.of("reply-group-step")),
     SCHEDULES(

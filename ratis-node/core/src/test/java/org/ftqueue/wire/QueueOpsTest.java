@@ -108,6 +108,7 @@ class QueueOpsTest {
                         "'add-schedule'",
                         "'create'",
                         "'open-batch'",
+                        "'open-outbox'",
                         "'set-group'",
                         "'repair'",
                         "'pause-group'",

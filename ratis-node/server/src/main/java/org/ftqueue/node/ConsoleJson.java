@@ -19,9 +19,11 @@ import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.edge.http.JsonText;
 import org.ftqueue.edge.http.QueueJson;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeState;
+import org.ftqueue.report.MissingRelay;
 import org.ftqueue.report.NodeSpace;
 import org.ftqueue.report.QueueOverview;
 import org.ftqueue.report.QueueOverview.Others;
@@ -190,6 +192,13 @@ final class ConsoleJson {
         json.writeNumberField("failingSchedules", all.jobs().failingSchedules());
         json.writeNumberField("unfinishedBatches", all.jobs().unfinishedBatches());
         json.writeNumberField("blockedBatches", all.jobs().blockedBatches());
+        json.writeArrayFieldStart("missingRelays");
+        for (OutboxReport.Entry checkpoint : all.checkpoints()) {
+            if (checkpoint.lacksRelay()) {
+                missingRelay(new MissingRelay(checkpoint));
+            }
+        }
+        json.writeEndArray();
         json.writeArrayFieldStart("queues");
         for (Ranked queue : all.queues().stream().sorted(ORDER).toList()) {
             queue(queue);
@@ -205,6 +214,14 @@ final class ConsoleJson {
         json.writeNumberField("oldestReadyMillis", others.oldestReadyMillis());
         json.writeNumberField("waiting", others.waiting());
         json.writeNumberField("failureRatio", others.recent().failureRatio());
+        json.writeEndObject();
+    }
+
+    private void missingRelay(MissingRelay missing) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("database", missing.database());
+        json.writeStringField("finding", missing.finding());
+        json.writeStringField("remedy", missing.remedy());
         json.writeEndObject();
     }
 

@@ -8,7 +8,7 @@ import org.ftqueue.internal.cluster.Level;
 /** Recognises nodes that are too old to run in one cluster with this version. */
 final class OlderMembers {
     /** The newest level of the previous release. A rolling upgrade starts from no older one. */
-    static final Level PREVIOUS_RELEASE = Level.EIGHTH;
+    static final Level PREVIOUS_RELEASE = Level.NINTH;
 
     /** With these words, a node of the first release refuses the hello, and so tells nothing else about itself. */
     private static final String FIRST_RELEASE_GOODBYE = "this node speaks protocol version 1, not";

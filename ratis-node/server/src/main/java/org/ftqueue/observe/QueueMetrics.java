@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.internal.queue.OutboxReport;
+import org.ftqueue.report.MissingRelay;
 import org.ftqueue.report.QueueOverview;
 import org.ftqueue.report.QueueOverview.Others;
 
@@ -57,6 +59,9 @@ final class QueueMetrics implements MultiCollector {
                 "Items of the largest group of a fair queue, divided by the limit for each group");
         private final GaugeSnapshot.Builder standstill = gauge(
                 "ftqueue_queue_standstill_seconds", "For how long the work of a stuck queue has stood still, by cause");
+        private final GaugeSnapshot.Builder relayAge = gauge(
+                "ftqueue_relay_checkpoint_age_seconds",
+                "Time since a relay has rewritten the checkpoint of a database");
         private final CounterSnapshot.Builder pushed =
                 counter("ftqueue_queue_pushed_items", "Items pushed since the queue was created");
         private final CounterSnapshot.Builder popped = counter(
@@ -105,6 +110,16 @@ final class QueueMetrics implements MultiCollector {
             add(waiting, others.waiting(), QUEUE, NO_NAME);
         }
 
+        void add(OutboxReport.Entry checkpoint) {
+            add(
+                    relayAge,
+                    checkpoint.ageMillis() / MILLIS_PER_SECOND,
+                    "checkpoint",
+                    checkpoint.label().toString(),
+                    "database",
+                    new MissingRelay(checkpoint).database());
+        }
+
         void addStandstill(String label, String cause, long millis) {
             add(standstill, (double) millis / MILLIS_PER_SECOND, QUEUE, label, CAUSE, cause);
         }
@@ -148,6 +163,7 @@ final class QueueMetrics implements MultiCollector {
                     oldestPaused.build(),
                     fullestGroup.build(),
                     standstill.build(),
+                    relayAge.build(),
                     pushed.build(),
                     popped.build(),
                     allPushed.build(),
@@ -166,6 +182,7 @@ final class QueueMetrics implements MultiCollector {
         if (overview.others().count() > 0) {
             samples.add(overview.others());
         }
+        overview.checkpoints().stream().filter(each -> !each.inMemory()).forEach(samples::add);
         overview.standstillsOfOthers().forEach((cause, millis) -> samples.addStandstill(NO_NAME, cause, millis));
         return new MetricSnapshots(Stream.concat(samples.all(overview).stream(), JobMetrics.of(overview).stream())
                 .toList());

@@ -40,7 +40,7 @@ class LevelCheckTest {
         assertThat(refusal.position()).isEmpty();
         assertThat(refusal.hint())
                 .isEqualTo("'move' begins at level 2, and this cluster is at level 1; once all its"
-                        + " nodes run FTQueue 0.10.0 or newer, 'ftq cluster upgrade' raises it");
+                        + " nodes run FTQueue 0.11.0 or newer, 'ftq cluster upgrade' raises it");
         assertThat(refusal(MOVE, Level.NEWEST)).isNull();
         assertThat(refusal(POP, Level.FIRST)).isNull();
     }

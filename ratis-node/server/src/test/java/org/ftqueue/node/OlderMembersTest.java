@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(Waits.TEST_SECONDS)
 class OlderMembersTest {
     private static final String REMEDY =
-            ", and a rolling upgrade needs 0.9.0 or newer; stop all nodes, start the new version on each, then run 'ftq cluster upgrade'";
+            ", and a rolling upgrade needs 0.10.0 or newer; stop all nodes, start the new version on each, then run 'ftq cluster upgrade'";
 
     @TempDir
     Path data;
@@ -87,7 +87,7 @@ class OlderMembersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0.1.0", "2, 0.2.0", "7, 0.7.0 or 0.8.0"})
+    @CsvSource({"1, 0.1.0", "7, 0.7.0 or 0.8.0", "8, 0.9.0"})
     void anOlderMemberRefusesTheStartAndTheDirectoryStays(int newest, String version) throws IOException {
         runAndStop();
         Map<Path, String> before = storedFiles();
@@ -109,7 +109,7 @@ class OlderMembersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"test, 8", "another, 5"})
+    @CsvSource({"test, 9", "another, 5"})
     void thePreviousReleaseOrAnotherClusterRefusesNoStart(String clusterName, int newest) throws IOException {
         runAndStop();
         runMember(clusterName, Level.KNOWN.get(newest - 1));

@@ -19,6 +19,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.Rate;
+import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.report.JobFigures;
 import org.ftqueue.report.QueueOverview;
 import org.ftqueue.report.QueueOverview.Others;
@@ -81,7 +82,15 @@ class NodeMetricsTest {
                     traffic,
                     new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6, 0), 11, 7, 9, 8),
                     Map.of("noWorker", 90_000L),
-                    1)));
+                    1,
+                    List.of(new OutboxReport.Entry(
+                            Label.of("ftq.outbox.0123456789abcdef"),
+                            7,
+                            0,
+                            OutboxReport.State.READY,
+                            200_000,
+                            Optional.of(Label.of("shop")),
+                            false)))));
             String name = "queue=\"a \\\"b\\\\c\\\"\\nftqueue_live 0 <é>\"";
             assertThat(metrics.text().lines())
                     .contains(

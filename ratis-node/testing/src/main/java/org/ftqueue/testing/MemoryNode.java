@@ -1,6 +1,7 @@
 package org.ftqueue.testing;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -12,9 +13,12 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.Reason;
 import org.ftqueue.inprocess.InProcessNode;
 import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.env.Clock;
+import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.internal.wire.LevelCodec;
 import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.queue.OutboxOps;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.DueTimes;
@@ -32,6 +36,7 @@ final class MemoryNode implements InProcessNode {
     private final WaitFrames awaits = new WaitFrames(replica);
     private final Planner planner = new Planner(MemoryNode::warn);
     private final long startMillis;
+    private final long realStartMillis = Clock.system().timeOfDayMillis();
     private volatile long nowMillis;
 
     MemoryNode(long startMillis) {
@@ -67,6 +72,8 @@ final class MemoryNode implements InProcessNode {
                     Reason.MALFORMED, "the test kit has only queues; chat and access control need a cluster"));
             return;
         }
+        Consumer<Outcome> reply =
+                OutboxOps.OUTBOXES.begins(sent.command()) ? outcome -> answer.accept(asTestKit(outcome)) : answer;
         Envelope request = new Envelope(
                 sent.kind(),
                 sent.machine(),
@@ -76,8 +83,20 @@ final class MemoryNode implements InProcessNode {
                 Envelope.fingerprintOf(sent.command()),
                 sent.command());
         TimetableCheck.refusal(request)
-                .ifPresentOrElse(answer, () -> apply(List.of(TimetableCheck.portable(request)), answer));
+                .ifPresentOrElse(reply, () -> apply(List.of(TimetableCheck.portable(request)), reply));
         finishDueWork();
+    }
+
+    /** Tells a relay to claim no database, and to leave the rows that are older than the kit. */
+    private Outcome asTestKit(Outcome outcome) {
+        if (!(outcome instanceof Outcome.Applied applied)) {
+            return outcome;
+        }
+        OutboxReport report = OutboxOps.decodeReport(applied.reply());
+        OutboxReport.Owner kit =
+                new OutboxReport.Owner(report.owner().id(), 0, false, true, OptionalLong.of(realStartMillis));
+        return new Outcome.Applied(
+                applied.position(), OutboxOps.reply(new OutboxReport(kit, report.checkpoints(), report.more())));
     }
 
     /** Moves the time, and stops wherever something is due, as a cluster without an outage would. */

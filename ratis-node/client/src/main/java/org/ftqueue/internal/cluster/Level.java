@@ -41,11 +41,15 @@ public record Level(int number, String since) {
     /** The level of FTQueue 0.10.0; {@code internals/levels.md} lists what it changes. */
     public static final Level NINTH = new Level(9, "0.10.0");
 
+    /** The level of FTQueue 0.11.0; {@code internals/levels.md} lists what it changes. */
+    public static final Level TENTH = new Level(10, "0.11.0");
+
     /** What this version can do. */
-    public static final Level NEWEST = NINTH;
+    public static final Level NEWEST = TENTH;
 
     /** All levels that this version knows, in ascending order. */
-    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH);
+    public static final List<Level> KNOWN =
+            List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, EIGHTH, NINTH, TENTH);
 
     private static final int HIGHEST = 0xFFFF;
 

@@ -11,12 +11,16 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.machine.Glob;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.RelayLabel;
 import org.ftqueue.statemachine.machine.TextSize;
 
 /** What one caller may do, as the rules are now. Immutable. */
 public final class Permissions {
     /** Of everybody while access control is off. */
     public static final Permissions ALL = new Permissions(Identity.UNKNOWN, Rights.ALL, List.of());
+
+    /** Has every right, except on the queues of relays. So an operation that it may not do names such a queue. */
+    public static final Permissions ALL_BUT_RELAY_QUEUES = new Permissions(Identity.UNKNOWN, Rights.ALL, List.of());
 
     /** A {@link Part} and its glob, without prefix and pattern. */
     private static final int PART_HEAP_BYTES = 44;
@@ -91,7 +95,12 @@ public final class Permissions {
     }
 
     public boolean has(Right right, Label queue) {
-        return everywhere.allow(right) || on(queue).allow(right);
+        return !isBarredFrom(queue) && (everywhere.allow(right) || on(queue).allow(right));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // That constant is the only one of its kind.
+    private boolean isBarredFrom(Label queue) {
+        return this == ALL_BUT_RELAY_QUEUES && RelayLabel.is(queue);
     }
 
     /** Returns whether it may declare queues under some pattern. */
@@ -101,7 +110,7 @@ public final class Permissions {
 
     /** All rights on one queue. The rights on the cluster are none of them. */
     public Rights on(Label queue) {
-        Rights all = everywhere;
+        Rights all = isBarredFrom(queue) ? Rights.NONE : everywhere;
         String label = queue.toString();
         for (Part part : parts) {
             if (part.covers(label)) {

@@ -1,12 +1,12 @@
 package org.ftqueue.statemachine.access;
 
 import java.util.List;
-import java.util.regex.Pattern;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
+import org.ftqueue.statemachine.machine.RelayLabel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,15 +20,11 @@ public final class RelayQueues {
     /** Keeps one client from using up the grants of the cluster. */
     static final int MAX_OF_ONE_CLIENT = 100;
 
-    private static final Pattern LABEL = Pattern.compile("ftq\\.outbox\\.[0-9a-f]{16}");
-
     private RelayQueues() {}
 
     /** Returns whether the caller may create a queue with this label for its relay, as long as no queue has the label. */
     public static boolean mayCreate(Permissions caller, Label label) {
-        return caller.identity().kind() == Identity.Kind.CLIENT
-                && caller.declaresAnyQueue()
-                && isLabel(label.toString());
+        return caller.identity().kind() == Identity.Kind.CLIENT && caller.declaresAnyQueue() && RelayLabel.is(label);
     }
 
     /** Returns whether a caller gets a grant when it creates this queue. One that has the rights already needs none. */
@@ -48,7 +44,7 @@ public final class RelayQueues {
     /** Returns the hint for a client that has as many relay queues as it may; null if it may have this one too. */
     static @Nullable String limitOf(List<AccessGrant> grants, String client, Label label) {
         long others = grants.stream()
-                .filter(grant -> grant.name().equals(client) && isLabel(grant.pattern()))
+                .filter(grant -> grant.name().equals(client) && RelayLabel.is(grant.pattern()))
                 .filter(grant -> !grant.pattern().equals(label.toString()))
                 .count();
         return others < MAX_OF_ONE_CLIENT
@@ -56,10 +52,5 @@ public final class RelayQueues {
                 : "'" + client + "' has rights on the queues of " + others
                         + " outbox relays, and gets no more by itself;" + " an admin can grant them on '" + label
                         + "', or revoke those of databases that are gone";
-    }
-
-    /** Returns whether a text has the form of the labels that relays choose. */
-    public static boolean isLabel(String text) {
-        return LABEL.matcher(text).matches();
     }
 }

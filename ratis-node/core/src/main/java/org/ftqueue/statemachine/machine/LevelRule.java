@@ -157,7 +157,10 @@ public enum LevelRule {
     /** The retention period counts from when an item first becomes ready. Before, it counted from the item's arrival. */
     RETENTION_FROM_READY(Level.NINTH, "SQS: the retention period of a delayed job"),
     /** Writing back the retention period that a queue without one shows changes nothing. Before, it turned deletion on. */
-    SHOWN_RETENTION_STAYS_OFF(Level.NINTH, "SQS: `SetQueueAttributes` with the default retention period");
+    SHOWN_RETENTION_STAYS_OFF(Level.NINTH, "SQS: `SetQueueAttributes` with the default retention period"),
+
+    /** The queue of a relay is in no listing, and accepts only a relay's requests. The cluster has an id as an owner of databases. */
+    CHECKPOINT_IS_NO_JOB(Level.TENTH, "the checkpoint of an outbox relay");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;

@@ -40,10 +40,12 @@ import org.ftqueue.statemachine.queue.sqs.SqsMemory;
 import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.HoldFormat;
 import org.ftqueue.statemachine.queue.state.IdEra;
+import org.ftqueue.statemachine.queue.state.OwnerIds;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueContext;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.state.RelayedDatabase;
 import org.ftqueue.statemachine.queue.state.SerialSet;
 import org.ftqueue.statemachine.queue.state.SqsQueue;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -140,9 +142,15 @@ record QueueSnapshot(
                 out.writeBoolean(queue.settings().skipDead());
                 HoldFormat.write(out, queue);
             }
+            if (level.isAtLeast(Level.TENTH) && queue.isOfRelay()) {
+                queue.database().writeTo(out);
+            }
         }
         if (level.isAtLeast(Level.NINTH)) {
             header.elapsed().writeTo(out);
+        }
+        if (level.isAtLeast(Level.TENTH)) {
+            header.owner().writeTo(out);
         }
     }
 
@@ -264,7 +272,8 @@ record QueueSnapshot(
                             in.readLong(),
                             format.hasIndex() ? BatchFormat.read(in) : BatchTable.EMPTY,
                             SerialSet.EMPTY,
-                            ElapsedTime.REPLICATED)
+                            ElapsedTime.REPLICATED,
+                            OwnerIds.NONE)
                     : new QueueTable.Header(
                             limits,
                             in.readInt(),
@@ -273,7 +282,8 @@ record QueueSnapshot(
                             0,
                             BatchTable.EMPTY,
                             SerialSet.EMPTY,
-                            ElapsedTime.REPLICATED);
+                            ElapsedTime.REPLICATED,
+                            OwnerIds.NONE);
             int next = format.hasRecords() ? sqs.read(in) : 0;
             if (next == SerialSet.MARK && level.isAtLeast(Level.SEVENTH)) {
                 header = header.with(SerialSet.read(in));
@@ -285,7 +295,8 @@ record QueueSnapshot(
             for (int i = 0; i < count; i++) {
                 queues.accept(queue(in, level, format, context));
             }
-            return level.isAtLeast(Level.NINTH) ? header.with(ElapsedTime.read(in)) : header;
+            header = level.isAtLeast(Level.NINTH) ? header.with(ElapsedTime.read(in)) : header;
+            return level.isAtLeast(Level.TENTH) ? header.with(OwnerIds.read(in)) : header;
         } catch (IllegalArgumentException e) {
             throw new IOException("snapshot is damaged: " + e.getMessage());
         }
@@ -318,6 +329,9 @@ record QueueSnapshot(
         if (level.isAtLeast(Level.NINTH)) {
             queue.setSettings(queue.settings().withSkipDead(in.readBoolean()));
             HoldFormat.read(in, queue);
+        }
+        if (level.isAtLeast(Level.TENTH) && queue.isOfRelay()) {
+            queue.setDatabase(RelayedDatabase.read(in));
         }
         return queue;
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -251,6 +252,11 @@ public final class QueueStateMachine implements StateMachine {
         if (queues.follows(LevelRule.TIME_OF_DAY)) {
             queues.timeOfDay().follow(dayMillis, queues.level());
         }
+    }
+
+    /** To be called for each entry of a founded cluster after {@link #entryBegins}, and again after a founding or a raise in it. */
+    public void renewOwner(UUID clusterId, long logEra, long stampNanos) {
+        queues.renewOwner(clusterId, logEra, stampNanos);
     }
 
     /** Measures the outage before an entry, by its replicated time and time of day. To be called before {@link #timePasses}. */
@@ -588,8 +594,12 @@ public final class QueueStateMachine implements StateMachine {
         return queue == null ? OptionalLong.empty() : OptionalLong.of(ReadyItems.deliverable(queue, nowNanos));
     }
 
+    /** Returns how many queues a listing has. */
     public int queueCount() {
-        return queues.size();
+        return queues.size()
+                - (int) queues.ofRelays().stream()
+                        .filter(queue -> !queue.isListed())
+                        .count();
     }
 
     public long itemCount() {

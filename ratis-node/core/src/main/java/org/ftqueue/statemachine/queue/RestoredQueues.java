@@ -49,9 +49,14 @@ public final class RestoredQueues {
     /** Returns the labels of the paused queues, in the order of their ids. */
     public List<Label> paused() {
         return queues.freeze().values().stream()
-                .filter(queue -> queue.settings().paused())
+                .filter(queue -> queue.isListed() && queue.settings().paused())
                 .map(QueueView::label)
                 .toList();
+    }
+
+    /** Returns whether relays have checkpoints that only {@code ftq outbox adopt --restored} lets them use. */
+    public boolean needsAdoption() {
+        return queues.ofRelays().stream().anyMatch(queue -> !queue.isListed());
     }
 
     /** Notes the log's era before a raise. In a cluster that was restored before, the first ids then differ from the numbers of lost items. */

@@ -53,8 +53,10 @@ import org.ftqueue.internal.cluster.Membership;
 import org.ftqueue.internal.cluster.NodeLevels;
 import org.ftqueue.internal.cluster.NodeStatus;
 import org.ftqueue.internal.queue.GivenBack;
+import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.internal.wire.queue.ItemCodec;
+import org.ftqueue.internal.wire.queue.OutboxOps;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.internal.wire.queue.ScheduleCodec;
@@ -80,6 +82,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every command, query and reply is exactly the bytes of its golden file, in both directions. */
 public class GoldenQueueTest {
+    private static final Label RELAY = Label.of("ftq.outbox.0123456789abcdef");
     public static final QueueLimits SMALL = new QueueLimits(10, 100, 1000);
     private static final Label JOBS = Label.of("jobs");
     private static final QueueRef BY_ID = QueueRef.of(1);
@@ -159,6 +162,10 @@ public class GoldenQueueTest {
         commands.putAll(commandsOfSqs());
         commands.putAll(GoldenJobsTest.commands());
         commands.putAll(GoldenGroupsTest.commands());
+        commands.put("command-open-outbox", new QueueCommand.OpenOutbox(RELAY, Label.of("shop"), false));
+        commands.put(
+                "command-change-claims",
+                new QueueCommand.ChangeClaims(QueueCommand.ChangeClaims.Change.BECOME_TEMPORARY));
         commands.putAll(GoldenLongJobsTest.commands());
         return commands;
     }
@@ -272,6 +279,7 @@ public class GoldenQueueTest {
         queries.put("query-items", new Query.Items(BY_LABEL, filter, Optional.of(CURSOR), 100, 200));
         queries.putAll(GoldenJobsTest.queries());
         queries.putAll(GoldenGroupsTest.queries());
+        queries.put("query-outboxes", new Query.Outboxes(Optional.empty(), 7));
         return queries;
     }
 
@@ -296,6 +304,14 @@ public class GoldenQueueTest {
         assertGolden("reply-items", List.of(Item.of(42), Item.of("x")), ItemReplies::items, QueueReplies::decodeItems);
         QueuePage page = new QueuePage(List.of(new QueuePage.QueueSummary(1, JOBS, 2, 3, 9, 6)), 1, true);
         assertGolden("reply-page", page, QueueReplies::page, QueueReplies::decodePage);
+        var checkpoint = new OutboxReport.Entry(
+                RELAY, 7, 9, OutboxReport.State.PAUSED, 1_000, Optional.of(Label.of("shop")), false);
+        assertGolden(
+                "reply-outboxes",
+                new OutboxReport(
+                        new OutboxReport.Owner(5, 3, false, false, OptionalLong.empty()), List.of(checkpoint), false),
+                OutboxOps::reply,
+                OutboxOps::decodeReport);
         assertGolden("reply-limits", SMALL, QueueReplies::limitsReply, QueueReplies::decodeLimits);
     }
 

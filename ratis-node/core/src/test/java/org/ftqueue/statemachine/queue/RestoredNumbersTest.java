@@ -101,7 +101,7 @@ class RestoredNumbersTest {
     @Test
     void theCountOfAnOutboxStillNamesItsCheckpoint() {
         JobScenario jobs = backup(7);
-        int id = create(jobs, "ftq.outbox.1");
+        int id = create(jobs, "ftq.outbox.0123456789abcdef");
         QueueRef outbox = QueueRef.of(id);
         restore(jobs, 77).queue.apply(new QueueCommand.Push(outbox, List.of(Item.of("checkpoint"))));
         jobs.queue.apply(new QueueCommand.Take(List.of(outbox), 1, HOUR_MILLIS));

@@ -68,6 +68,13 @@ const standstills = ({ stuckQueues, failingSchedules, blockedBatches }) => [
   blockedBatches && { check: 'batches', text: `Blocked batches: ${whole(blockedBatches)}.`, place: { view: 'batches', state: 'blocked' } },
 ].filter(Boolean);
 
+const MOST_NAMED_DATABASES = 5;
+
+const missingRelays = ({ missingRelays: all = [] }) => [
+  ...all.slice(0, MOST_NAMED_DATABASES).map(({ database, finding, remedy }) => `Database ${visible(database)}: ${finding}; ${remedy}.`),
+  ...(all.length > MOST_NAMED_DATABASES ? ["Further databases lack a relay; 'ftq outbox list' shows all."] : []),
+].map(text => ({ check: 'relay', text }));
+
 /** A node that starts reports level 1 until it has applied its log, which needs a leader. */
 const upgradeNotice = ({ leader, level, newestLevel, version }) => !leader || level >= newestLevel ? ''
   : `This cluster is at level ${level} of ${newestLevel}, so it refuses some lists and actions, and some figures stay at zero. `
@@ -80,7 +87,7 @@ const show = now => {
   const leader = !now.leader ? 'no leader' : now.leader === now.node ? `${now.node} leads` : `${now.leader} leads, seen from ${now.node}`;
   say($('standing'), `${leader} · term\u00a0${now.term} · level\u00a0${now.level} · version\u00a0${now.version}`);
   say($('upgrade'), now.caller?.sees === 'node' ? `${now.node} is catching up and cannot check your key yet, so it shows no queues.` : upgradeNotice(now));
-  showProblems([...now.problems, ...silentNodes(now), ...nearLimits(now), ...standstills(now)]);
+  showProblems([...now.problems, ...silentNodes(now), ...nearLimits(now), ...standstills(now), ...missingRelays(now)]);
   if (isFirst) open(); else view.show?.(now);
 };
 

@@ -441,11 +441,11 @@ class DiagnosisTest {
     @Test
     void deadLettersAndTheCheckpointOfAnOutboxAreNoWork() {
         Stage stage = new Stage().push(1).reject();
-        stage.queues.create("ftq.outbox.1");
-        stage.queues.add("ftq.outbox.1", "x", PushOptions.NONE);
+        stage.queues.create("ftq.outbox.0123456789abcdef");
+        stage.queues.add("ftq.outbox.0123456789abcdef", "\1", PushOptions.NONE);
         stage.watch(80 * SECOND);
 
-        assertThat(Stream.of("jobs.dead", "ftq.outbox.1")
+        assertThat(Stream.of("jobs.dead", "ftq.outbox.0123456789abcdef")
                         .map(label -> stage.diagnosis("admin", GuardedQueues.queue(label))))
                 .allMatch(diagnosis -> diagnosis.healthy() && diagnosis.cause().equals("storage"));
     }

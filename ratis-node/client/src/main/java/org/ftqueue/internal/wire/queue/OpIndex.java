@@ -28,6 +28,7 @@ public final class OpIndex {
         JOB,
         GROUP,
         CALL,
+        OUTBOX,
         SQS;
 
         List<Op<?, ?>> rows() {
@@ -41,6 +42,7 @@ public final class OpIndex {
                 case JOB -> JobOps.ALL;
                 case GROUP -> GroupOps.ROWS.all();
                 case CALL -> CallOps.ROWS.all();
+                case OUTBOX -> OutboxOps.ROWS.all();
                 case SQS -> SqsOps.ALL;
             };
         }

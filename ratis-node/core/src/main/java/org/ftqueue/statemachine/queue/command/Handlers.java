@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.command;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.statemachine.access.Permissions;
@@ -14,10 +15,12 @@ public final class Handlers {
     private final @Nullable Handler<?>[] byOpcode = new Handler<?>[256];
     private final QueueTable queues;
     private final Bookkeeping bookkeeping;
+    private final RelayRequests relays;
 
     public Handlers(QueueTable queues, Bookkeeping bookkeeping) {
         this.queues = queues;
         this.bookkeeping = bookkeeping;
+        this.relays = new RelayRequests(queues, this);
     }
 
     /**
@@ -26,7 +29,8 @@ public final class Handlers {
      * @throws IllegalStateException unless every row has exactly one
      */
     public void set(List<List<Handler<?>>> groups) {
-        for (Handler<?> handler : groups.stream().flatMap(List::stream).toList()) {
+        for (Handler<?> handler : Stream.concat(groups.stream().flatMap(List::stream), relays.handlers().stream())
+                .toList()) {
             if (byOpcode[handler.op().opcode()] != null) {
                 throw new IllegalStateException("the queue operation " + handler.op() + " has two handlers");
             }
@@ -56,7 +60,9 @@ public final class Handlers {
     /** Applies a command if the caller may do it, and then does the bookkeeping. */
     public Result execute(Handler<?> handler, Handler.Call call, QueueCommand command) {
         bookkeeping.beginCommand();
-        return finish(run(handler, call, command));
+        Result refusal = denial(handler, call.caller(), command);
+        refusal = refusal == null ? relays.refusal(handler, command) : refusal;
+        return finish(refusal == null ? handler.apply(call, command) : refusal);
     }
 
     /** Applies a step of a transaction, and then does the bookkeeping, so that the next step finds each queue's next item. */

@@ -254,7 +254,8 @@ public final class SqsQueues {
     }
 
     private static boolean matches(QueueView queue, SqsList list) {
-        return queue.label().toString().startsWith(list.prefix())
+        return queue.isListed()
+                && queue.label().toString().startsWith(list.prefix())
                 && (list.sourcesOf().isEmpty()
                         || isSourceOf(queue, list.sourcesOf().get()))
                 && (!list.onlyIgnored()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.machine.RelayLabel;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.TaskName;
@@ -91,8 +92,7 @@ public final class JobEvents {
     }
 
     void arrived(int queueId, long number) {
-        // A queue with a negative id holds done items.
-        if (collecting && queueId > 0 && arrivedQueues[queueId & (ARRIVAL_SLOTS - 1)] != queueId) {
+        if (collecting && arrivedQueues[queueId & (ARRIVAL_SLOTS - 1)] != queueId) {
             arrivedQueues[queueId & (ARRIVAL_SLOTS - 1)] = queueId;
             events.add(new Arrived(queueId, number));
         }
@@ -100,14 +100,14 @@ public final class JobEvents {
 
     /** Adds a {@link Started}. */
     public void started(int queueId, Label queue, long number, long readyNanos, long balance) {
-        if (collecting) {
+        if (collecting && !RelayLabel.is(queue)) {
             events.add(new Started(queueId, queue, number, readyNanos, balance));
         }
     }
 
     /** Adds an {@link Ended} for the attempt of this holder. */
     public void ended(int queueId, Label queue, StoredItem item, byte[] holder, Ending ending) {
-        if (collecting) {
+        if (collecting && !RelayLabel.is(queue)) {
             events.add(new Ended(queueId, queue, item.number(), ending, taskOf(item), holder, item.readyAtNanos()));
         }
     }

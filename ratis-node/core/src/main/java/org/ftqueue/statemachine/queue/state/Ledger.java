@@ -38,7 +38,7 @@ public final class Ledger {
     private final QueueContext context;
     private final int queueId;
 
-    /** Those of the cluster, unless the queue holds done items. */
+    /** Those of the cluster, unless the queue holds done items or the checkpoint of a relay. */
     private final Totals totals;
 
     private long popped;
@@ -64,10 +64,10 @@ public final class Ledger {
     private Cancellations cancellations = Cancellations.NONE;
     private ReturnedItems returned = ReturnedItems.NONE;
 
-    Ledger(QueueContext context, int queueId, long popped) {
+    Ledger(QueueContext context, int queueId, boolean countsJobs, long popped) {
         this.context = context;
         this.queueId = queueId;
-        this.totals = queueId < 0 ? context.totalsOfDone : context.totals;
+        this.totals = countsJobs ? context.totals : context.unreadTotals;
         this.popped = popped;
     }
 
@@ -262,6 +262,11 @@ public final class Ledger {
 
     Totals totals() {
         return totals;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // There are only two.
+    boolean countsJobs() {
+        return totals == context.totals;
     }
 
     long lastDoneNanos() {

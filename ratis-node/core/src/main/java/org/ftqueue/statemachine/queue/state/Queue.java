@@ -62,6 +62,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     private ItemIds ids = ItemIds.FIRST;
     private Pace pace = Pace.FREE;
     private SqsQueue sqs = SqsQueue.NONE;
+    private RelayedDatabase database = RelayedDatabase.NONE;
 
     /** How much was set aside, item by item, in the search that is going on. */
     private long setAsideBytes;
@@ -115,7 +116,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         this.tracked = content.tracked();
         this.keys = content.keys();
         this.pushed = pushed;
-        this.ledger = new Ledger(context, id, popped);
+        this.ledger = new Ledger(context, id, id > 0 && !isOfRelay(), popped);
     }
 
     private static FreshList emptyList(QueueContext context, long pushed) {
@@ -140,12 +141,22 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         queue.pace = pace;
         queue.ledger.set(ledger);
         queue.sqs = sqs;
+        queue.database = database;
         queue.setAsideBytes = setAsideBytes;
         queue.mostHeldBack = mostHeldBack;
         queue.countedWaiting = countedWaiting;
         queue.countedReferenceBytes = countedReferenceBytes;
         queue.missingChunk = missingChunk;
         return queue;
+    }
+
+    @Override
+    public RelayedDatabase database() {
+        return database;
+    }
+
+    public void setDatabase(RelayedDatabase named) {
+        database = named;
     }
 
     /** Undoes what was done to a copy that nobody uses any more. */
@@ -251,7 +262,9 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Notes when the next fresh items come, to know their age. */
     private void noteArrival(long stampNanos) {
-        context.jobs.arrived(id, pushed);
+        if (ledger.countsJobs()) {
+            context.jobs.arrived(id, pushed);
+        }
         if (LevelRule.ITEM_AGES.appliesAt(context.level)) {
             fresh.tail().noteTime(pushed, stampNanos, context.timeOfDay.millis());
         }
@@ -556,6 +569,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
                 + (settings.rate().limits() ? 56 : 0)
                 + ids.heldBytes()
                 + sqs.heldBytes()
+                + database.heldBytes()
                 + fresh.heldBytes()
                 + tracked.heldBytes()
                 + reservedBytes()

@@ -14,8 +14,8 @@ public final class QueueContext {
     final IdEra idEra = new IdEra();
     final MoveTargets moveTargets = new MoveTargets();
 
-    /** Keeps done items out of {@link #totals}. Nobody reads it. */
-    final Totals totalsOfDone = new Totals();
+    /** Keeps done items and the checkpoints of relays out of {@link #totals}. */
+    final Totals unreadTotals = new Totals();
 
     ElapsedTime elapsed = ElapsedTime.REPLICATED;
     BatchTable batches = BatchTable.EMPTY;

@@ -3,12 +3,15 @@ package org.ftqueue.statemachine.queue.state;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -19,6 +22,7 @@ import org.ftqueue.api.QueueSettings;
 import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.machine.RelayLabel;
 import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.Hold;
 import org.ftqueue.statemachine.queue.items.ItemIds;
@@ -44,6 +48,7 @@ public final class QueueTable {
     private long mostReferenceBytes = 16 << 20;
     private QueueLimits limits = QueueLimits.DEFAULT;
     private SerialSet sent = SerialSet.EMPTY;
+    private OwnerIds owner = OwnerIds.NONE;
 
     /** Queues that were handed out to be changed during {@link #allOrNothing}. */
     private final TreeSet<Integer> changed = new TreeSet<>();
@@ -74,15 +79,21 @@ public final class QueueTable {
             long lastChunkNumber,
             BatchTable batches,
             SerialSet sent,
-            ElapsedTime elapsed) {
+            ElapsedTime elapsed,
+            OwnerIds owner) {
         /** Returns it with the serials, which a snapshot has further on. */
         public Header with(SerialSet serials) {
-            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, serials, elapsed);
+            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, serials, elapsed, owner);
         }
 
         /** Returns it with the elapsed time, which a snapshot has after the queues. */
         public Header with(ElapsedTime time) {
-            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, sent, time);
+            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, sent, time, owner);
+        }
+
+        /** Returns it with the ids that end a snapshot. */
+        public Header with(OwnerIds ids) {
+            return new Header(limits, lastId, dayMillis, idEra, lastChunkNumber, batches, sent, elapsed, ids);
         }
     }
 
@@ -198,6 +209,35 @@ public final class QueueTable {
     /** {@link #allOrNothing} does not undo this. */
     public void setSent(SerialSet serials) {
         sent = serials;
+    }
+
+    public OwnerIds owner() {
+        return owner;
+    }
+
+    /** {@link #allOrNothing} does not undo this. */
+    public void setOwner(OwnerIds ids) {
+        owner = ids;
+    }
+
+    /** Gives the cluster a new id as an owner of databases, if the entry that is being applied needs one. */
+    public void renewOwner(UUID clusterId, long logEra, long stampNanos) {
+        if (follows(LevelRule.CHECKPOINT_IS_NO_JOB)) {
+            owner = owner.at(clusterId, logEra, context.idEra.entryCrc(), stampNanos);
+        }
+    }
+
+    /** Returns the queues of outbox relays, to look at, in the order of their labels. */
+    public List<QueueView> ofRelays() {
+        return relayIds(ids).map(id -> existing(QueueRef.of(id))).toList();
+    }
+
+    /** Returns the ids of the relays' queues among these. Passes over no other queue. */
+    public static Stream<Integer> relayIds(TreePMap<Label, Integer> ids) {
+        return ids.tailMap(Label.of(RelayLabel.PREFIX)).entrySet().stream()
+                .takeWhile(each -> each.getKey().toString().startsWith(RelayLabel.PREFIX))
+                .filter(each -> RelayLabel.is(each.getKey()))
+                .map(Map.Entry::getValue);
     }
 
     public JobEvents jobEvents() {
@@ -498,7 +538,8 @@ public final class QueueTable {
                 lastChunkNumber,
                 context.batches,
                 sent,
-                context.elapsed);
+                context.elapsed,
+                owner);
     }
 
     public void restore(Header header) {
@@ -506,6 +547,7 @@ public final class QueueTable {
         lastId = header.lastId();
         context.batches = header.batches();
         sent = header.sent();
+        owner = header.owner();
         lastChunkNumber = header.lastChunkNumber();
         context.timeOfDay.restore(header.dayMillis());
         context.elapsed = header.elapsed();

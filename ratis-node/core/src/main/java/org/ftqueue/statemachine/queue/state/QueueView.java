@@ -11,6 +11,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.machine.RelayLabel;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.ElapsedTime;
 import org.ftqueue.statemachine.queue.items.FreshListView;
@@ -45,6 +46,18 @@ public interface QueueView {
 
     /** Returns whether the rule applies at the level that the cluster has by now. */
     boolean follows(LevelRule rule);
+
+    /** Returns whether it holds the checkpoint of outbox relays, and no jobs. */
+    default boolean isOfRelay() {
+        return RelayLabel.is(label());
+    }
+
+    /** Returns whether listings and reports have it. Below level 10, operators resume a relay's queue like any other. */
+    default boolean isListed() {
+        return !isOfRelay() || !follows(LevelRule.CHECKPOINT_IS_NO_JOB);
+    }
+
+    RelayedDatabase database();
 
     /** Returns the clock of times to live, with the outages that the cluster has had by now. */
     ElapsedTime elapsed();

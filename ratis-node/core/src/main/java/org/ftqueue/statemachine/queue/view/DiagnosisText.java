@@ -56,7 +56,7 @@ record DiagnosisText(QueueFacts facts, QueueDetails details, Standstills.Times t
             case IDLE -> new Sentence("no job is due", "");
             case STORAGE ->
                 new Sentence(
-                        facts.isOfFtqueue()
+                        queue().isOfRelay()
                                 ? "the queue holds the checkpoint of an outbox"
                                 : "the queue is for dead letters, which wait for a person",
                         "");

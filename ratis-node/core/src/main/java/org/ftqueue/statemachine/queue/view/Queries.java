@@ -10,13 +10,16 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.internal.wire.queue.BatchCodec;
 import org.ftqueue.internal.wire.queue.GroupCodec;
 import org.ftqueue.internal.wire.queue.GroupOps;
 import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.internal.wire.queue.ManagementOps;
+import org.ftqueue.internal.wire.queue.OutboxOps;
 import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.internal.wire.queue.ScheduleOps;
 import org.ftqueue.ordering.Chunks;
@@ -28,6 +31,7 @@ import org.ftqueue.statemachine.queue.command.ItemReply;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
+import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.items.Turns;
 import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.BatchTable;
@@ -97,6 +101,13 @@ public final class Queries {
                         (call, list) -> listGroups(list)),
                 new Handler<>(
                         GroupOps.GROUP_HOLD, (access, hold) -> access.needsTakeOrRead(hold.queue()), this::holdOfGroup),
+                new Handler<>(
+                        OutboxOps.OUTBOXES,
+                        (access, query) -> query.only().isPresent()
+                                ? access.needsReadIfCreated(
+                                        QueueRef.of(query.only().get()))
+                                : null,
+                        this::outboxes),
                 new Handler<>(ManagementOps.LIST, (access, list) -> null, this::list),
                 new Handler<>(ManagementOps.LIST_DETAILS, (access, list) -> null, this::listDetails),
                 new Handler<>(ScheduleOps.LIST_SCHEDULES, (access, list) -> null, this::listSchedules),
@@ -200,6 +211,29 @@ public final class Queries {
                     .toList();
             return BatchCodec.page(
                     new BatchInfo.Page(visible.stream().limit(most).toList(), visible.size() > most));
+        });
+    }
+
+    private Result outboxes(Handler.Call call, Query.Outboxes query) {
+        if (queues.timeOfDay().millis() == TimeOfDay.UNKNOWN) {
+            return new Result.Rejected(
+                    Reason.NOT_YET, "only a Raft cluster takes the rows of an outbox, since they must go to disk");
+        }
+        QueueListing listing = listing(call);
+        OutboxReport.Owner owner = queues.owner().report();
+        Optional<QueueView> only = query.only().map(label -> queues.read(QueueRef.of(label)));
+        int most = OutboxReport.MAX_ENTRIES;
+        return new Result.Later(() -> {
+            List<OutboxReport.Entry> found = query.only().isPresent()
+                    ? only.filter(QueueView::isOfRelay).map(listing::checkpoint).stream()
+                            .toList()
+                    : listing.checkpoints()
+                            .filter(each -> each.queueId() > query.afterId()
+                                    && call.caller().has(Right.READ, each.label()))
+                            .limit(most + 1L)
+                            .toList();
+            return OutboxOps.reply(
+                    new OutboxReport(owner, found.stream().limit(most).toList(), found.size() > most));
         });
     }
 

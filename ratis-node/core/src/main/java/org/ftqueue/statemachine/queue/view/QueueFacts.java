@@ -36,7 +36,7 @@ record QueueFacts(QueueListing listing, QueueView queue, Next next, ItemSample s
 
     /** Returns whether no worker is expected. A dead-letter queue that names a further one is a stage of retries, and has workers. */
     boolean isStorage() {
-        if (isOfFtqueue()) {
+        if (queue.isOfRelay()) {
             return true;
         }
         Optional<Label> further = queue.options().deadLetters();
@@ -44,11 +44,6 @@ record QueueFacts(QueueListing listing, QueueView queue, Next next, ItemSample s
                 && further.map(queue.label()::equals)
                         .orElseGet(() -> !queue.ledger().deadByOrigin().isEmpty()
                                 || queue.label().toString().endsWith(".dead"));
-    }
-
-    /** The relays of an outbox keep their checkpoint in such a queue. */
-    boolean isOfFtqueue() {
-        return queue.label().toString().startsWith("ftq.outbox.");
     }
 
     boolean deadLettersAreFull() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ftqueue.api.Diagnosis;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query.ListQueues;
@@ -18,6 +19,7 @@ import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.Right;
+import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.report.Sight;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.Glob;
@@ -60,16 +62,37 @@ public record QueueListing(
                 caller);
     }
 
-    /** Returns the queues in a sight, by id. Takes a moment for each queue, unless the sight shows all. */
+    /** Returns the listed queues in a sight, by id. Takes a moment for each queue, unless those are all. */
     NavigableMap<Integer, QueueView> queuesIn(Sight sight) {
-        if (sight.isAll()) {
+        if (sight.isAll() && QueueTable.relayIds(ids).findAny().isEmpty()) {
             return queues;
         }
         NavigableMap<Integer, QueueView> seen = new TreeMap<>();
         queues.values().stream()
-                .filter(queue -> sight.shows(queue.label()))
+                .filter(queue -> queue.isListed() && sight.shows(queue.label()))
                 .forEach(queue -> seen.put(queue.id(), queue));
         return seen;
+    }
+
+    /** Returns the checkpoints of the relays, in the order of their queues' ids. */
+    Stream<OutboxReport.Entry> checkpoints() {
+        return QueueTable.relayIds(ids).sorted().map(queues::get).map(this::checkpoint);
+    }
+
+    OutboxReport.Entry checkpoint(QueueView queue) {
+        OutboxReport.State state =
+                queue.readyCount() == 1 && queue.itemCount() == 1 ? OutboxReport.State.READY : OutboxReport.State.BUSY;
+        if (queue.itemCount() == 0) {
+            state = OutboxReport.State.EMPTY;
+        }
+        return new OutboxReport.Entry(
+                queue.label(),
+                queue.id(),
+                queue.pushed() - 1,
+                queue.settings().paused() ? OutboxReport.State.PAUSED : state,
+                readyMillis(queue.readySinceNanos()),
+                queue.database().name(),
+                queue.database().inMemory());
     }
 
     /** Returns the outcomes of a queue since its creation, with its done items. */
@@ -104,7 +127,7 @@ public record QueueListing(
             }
             examined++;
             lastId = queue.id();
-            if (glob.matches(queue.label().toString()) && caller.has(Right.READ, queue.label())) {
+            if (queue.isListed() && glob.matches(queue.label().toString()) && caller.has(Right.READ, queue.label())) {
                 rows.add(row.apply(queue));
             }
         }
@@ -116,12 +139,10 @@ public record QueueListing(
                 queue.id(), queue.label(), queue.readyCount(), queue.bytes(), pushed(queue), queue.popped());
     }
 
-    /** The relays of an outbox derive the number of their checkpoint from this figure. */
+    /** Relays of 0.10.0 derive the number of their checkpoint from this figure. */
     private static long pushed(QueueView queue) {
         long arrivals = queue.arrivals();
-        return arrivals < queue.pushed() && queue.label().toString().startsWith("ftq.outbox.")
-                ? queue.pushed()
-                : arrivals;
+        return arrivals < queue.pushed() && queue.isOfRelay() ? queue.pushed() : arrivals;
     }
 
     /** The names of tasks and workers are only for a caller who may read the queue's items. */

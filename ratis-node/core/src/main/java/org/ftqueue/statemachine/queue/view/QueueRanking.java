@@ -91,7 +91,12 @@ public final class QueueRanking {
                 sums.traffic(),
                 sums.jobs(),
                 standstillsOfOthers(chosen),
-                stuck.size());
+                stuck.size(),
+                listing.checkpoints()
+                        .filter(each -> sight.shows(each.label()))
+                        .sorted(Comparator.comparing(each -> !each.lacksRelay()))
+                        .limit(most)
+                        .toList());
     }
 
     private Map<String, Long> standstillsOfOthers(Set<Integer> chosen) {
