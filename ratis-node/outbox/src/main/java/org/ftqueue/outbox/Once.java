@@ -1,18 +1,25 @@
 package org.ftqueue.outbox;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.ftqueue.api.Label;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.internal.worker.JobRun;
+import org.ftqueue.outbox.once.JdbcTransactions;
+import org.ftqueue.outbox.once.KnownDatabases;
+import org.ftqueue.outbox.once.OnceCall;
+import org.ftqueue.outbox.once.OnceDatabase;
+import org.ftqueue.outbox.once.OnceOutcome;
+import org.ftqueue.outbox.once.OnceTable;
+import org.ftqueue.outbox.once.OnceTransactions;
+import org.ftqueue.outbox.once.Sweeper;
+import org.ftqueue.outbox.relay.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +73,7 @@ public final class Once {
 
     /** Returns these settings with a key of 1 to 255 bytes in place of the item's idempotency key. All jobs with it share one effect, which pushes once. */
     public Once withKey(String ownKey) {
-        return new Once(database, transactions, checked("key", ownKey), keep);
+        return new Once(database, transactions, OnceTable.checked("key", ownKey), keep);
     }
 
     /** Returns these settings with the time for which a row stays after its job has ended, from 1 second to 3,650 days (default: 7 days). */
@@ -104,7 +111,7 @@ public final class Once {
      * @throws Exception what the effect or the database throws; the job must fail then, and its next run finds out whether it has committed
      */
     public String run(@Nullable WorkItem item, String name, Effect effect) throws Exception {
-        checked("name", name);
+        OnceTable.checked("name", name);
         if (item == null) {
             AtomicReference<String> value = new AtomicReference<>();
             transactions.commit(connection -> value.set(OnceOutcome.json(effect.apply(connection))));
@@ -119,7 +126,7 @@ public final class Once {
                 throw new IllegalStateException(
                         "once '" + name + "' is called twice in one run; give each effect its own name");
             }
-            return new OnceCall(item, part, database, transactions, row, keep, effect).commit();
+            return new OnceCall(item, part, database, transactions, row, keep, effect::apply).commit();
         }
     }
 
@@ -147,20 +154,8 @@ public final class Once {
      *     {@code *} stands for any text
      */
     public static void addDatabase(DataSource database, String... schemas) {
-        addDatabase(database, null, schemas);
-    }
-
-    /**
-     * As {@link #addDatabase(DataSource, String...)}. For FTQueue's own libraries, not for applications.
-     *
-     * @param relay which the caller starts and closes; null to leave that to the workers
-     */
-    public static void addDatabase(DataSource database, @Nullable OutboxRelay relay, String... schemas) {
         LibraryVersions.requireOne();
-        KnownDatabases.name(
-                database,
-                relay,
-                Stream.of(schemas).map(each -> checked("schema", each)).toList());
+        KnownDatabases.name(database, null, List.of(schemas));
     }
 
     /** Undoes {@link #addDatabase}, as before its pool is closed. Blocks for at most 2 seconds, while its relay moves the last rows. */
@@ -194,17 +189,5 @@ public final class Once {
                     "the idempotency keys of a sequencer group repeat; use a Raft cluster, or give once a key of your own");
         }
         return run.policy().effectKey(item);
-    }
-
-    private static String checked(String what, String text) {
-        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes == 0 || bytes > Label.MAX_BYTES) {
-            throw new IllegalArgumentException(
-                    "the " + what + " of once has 1 to " + Label.MAX_BYTES + " bytes, not " + bytes);
-        } else if (text.indexOf('\0') >= 0
-                || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw new IllegalArgumentException("the " + what + " of once must be valid Unicode without NUL");
-        }
-        return text;
     }
 }

@@ -30,5 +30,6 @@ CREATE TABLE IF NOT EXISTS ftq_outbox_identity (
     id               INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
     checkpoint_queue VARCHAR(255) NOT NULL,
     place            VARCHAR(255) NOT NULL,
-    flushes          BIGINT NOT NULL DEFAULT 0
+    flushes          BIGINT NOT NULL DEFAULT 0,
+    owner            VARCHAR(300)
 ) ENGINE = InnoDB CHARACTER SET utf8mb4 /*!80017 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;

@@ -28,5 +28,6 @@ CREATE INDEX IF NOT EXISTS ftq_outbox_batch ON ftq_outbox (held, batch, id);
 CREATE TABLE IF NOT EXISTS ftq_outbox_identity (
     id               INTEGER PRIMARY KEY CHECK (id = 1),
     checkpoint_queue TEXT NOT NULL,
-    place            TEXT NOT NULL
+    place            TEXT NOT NULL,
+    owner            VARCHAR(300)
 );

@@ -17,3 +17,5 @@ CREATE TABLE IF NOT EXISTS ftq_outbox_identity (
     checkpoint_queue VARCHAR(255) NOT NULL,
     place            VARCHAR NOT NULL
 );
+
+ALTER TABLE ftq_outbox_identity ADD COLUMN IF NOT EXISTS owner VARCHAR(300);

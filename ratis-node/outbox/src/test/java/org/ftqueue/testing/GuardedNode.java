@@ -3,31 +3,29 @@ package org.ftqueue.testing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.ftqueue.api.AccessGrant;
-import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
-import org.ftqueue.api.Right;
-import org.ftqueue.api.Rights;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.inprocess.InProcessNode;
 import org.ftqueue.internal.env.Clock;
-import org.ftqueue.internal.wire.AccessCodec;
+import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.queue.OutboxReport;
+import org.ftqueue.internal.queue.OutboxReport.Owner;
 import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.internal.wire.NodeFrame;
+import org.ftqueue.internal.wire.queue.OutboxOps;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.internal.wire.queue.TransactionOps;
 import org.ftqueue.wire.demand.Demand;
@@ -40,7 +38,9 @@ public final class GuardedNode implements AutoCloseable {
     private final MemoryNode node = new MemoryNode(1);
     private final KitThread thread = new KitThread();
     private final List<FtqClient> clients = new ArrayList<>();
-    private final List<AccessGrant> grants = new CopyOnWriteArrayList<>();
+
+    /** How it presents itself to relays; by default as a new, lasting cluster. */
+    public volatile Owner owner = new Owner(Randomness.system().bits64() | 1, 0, false, false, OptionalLong.empty());
 
     /** Connects the identity {@code shop}, which may not push to the queues that are in this set at the time. */
     public FtqClient client(Set<String> missing) {
@@ -58,10 +58,8 @@ public final class GuardedNode implements AutoCloseable {
                                     "'shop' needs the right '" + right + "'",
                                     List.of(detail))));
                 } else if (frame instanceof ClientFrame.Submit submit
-                        && submit.envelope().machine() == Machine.ACCESS) {
-                    byte[] rules = AccessCodec.rules(new AccessRules(!grants.isEmpty(), List.copyOf(grants)));
-                    replies.accept(
-                            new NodeFrame.Answer(submit.correlation(), new Outcome.Applied(new Position(1, 0), rules)));
+                        && OutboxOps.OUTBOXES.begins(submit.envelope().command())) {
+                    node.handle(frame, reply -> replies.accept(withOwner((NodeFrame.Answer) reply)));
                 } else {
                     node.handle(frame, replies);
                 }
@@ -90,9 +88,22 @@ public final class GuardedNode implements AutoCloseable {
                                                 && push.queue().equals(QueueRef.of(Label.of(queue)))));
     }
 
-    /** Turns access control on, and lists this grant for {@code shop}. It changes nothing else. */
-    public void grant(String pattern) {
-        grants.add(new AccessGrant("shop", Rights.of(Right.READ), pattern));
+    private NodeFrame withOwner(NodeFrame.Answer answer) {
+        Outcome.Applied applied = (Outcome.Applied) answer.outcome();
+        OutboxReport report =
+                new OutboxReport(owner, OutboxOps.decodeReport(applied.reply()).checkpoints(), false);
+        return new NodeFrame.Answer(
+                answer.correlation(), new Outcome.Applied(applied.position(), OutboxOps.reply(report)));
+    }
+
+    /** Gives it another id, as a restore does that is not paused. */
+    public void restore(boolean adopted) {
+        owner = new Owner(owner.id() + 2, owner.id(), adopted, false, OptionalLong.empty());
+    }
+
+    public GuardedNode temporary() {
+        owner = new Owner(owner.id(), 0, false, true, OptionalLong.empty());
+        return this;
     }
 
     public void advance(long millis) {

@@ -14,11 +14,13 @@ final class AfterCommit implements TransactionSynchronization {
 
     private final String subject;
     private final Runnable effect;
+    private final boolean raises;
     private final List<Object> laterSavepoints = new ArrayList<>();
     private boolean undone;
     private boolean committed;
 
-    private AfterCommit(String subject, Runnable effect) {
+    private AfterCommit(String subject, Runnable effect, boolean raises) {
+        this.raises = raises;
         this.subject = subject;
         this.effect = effect;
     }
@@ -37,7 +39,12 @@ final class AfterCommit implements TransactionSynchronization {
 
     /** Adds an effect to this thread's transaction. {@code subject} names the effect in the log. */
     static void register(String subject, Runnable effect) {
-        TransactionSynchronizationManager.registerSynchronization(new AfterCommit(subject, effect));
+        TransactionSynchronizationManager.registerSynchronization(new AfterCommit(subject, effect, false));
+    }
+
+    /** As {@link #register}, but a failure of the effect reaches the caller of the commit. Otherwise Spring only logs it. */
+    static void registerRaising(String subject, Runnable effect) {
+        TransactionSynchronizationManager.registerSynchronization(new AfterCommit(subject, effect, true));
     }
 
     /** Runs the effects of this thread's transaction now, for a caller that undoes them if the commit fails. */
@@ -73,6 +80,10 @@ final class AfterCommit implements TransactionSynchronization {
     @Override
     public void afterCommit() {
         committed = true;
+        if (raises && !undone) {
+            undone = true;
+            effect.run();
+        }
     }
 
     @Override

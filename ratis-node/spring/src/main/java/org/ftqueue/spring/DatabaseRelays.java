@@ -14,8 +14,9 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.OutboxRelay.Backlog;
+import org.ftqueue.outbox.once.KnownDatabases;
+import org.ftqueue.outbox.relay.Relay;
+import org.ftqueue.outbox.relay.Relay.Backlog;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /**
@@ -34,7 +35,7 @@ final class DatabaseRelays implements AutoCloseable {
     private boolean closed;
 
     /** One database. {@code prepared} completes after the attempt to create its tables and find their name. */
-    record Target(DataSource source, OutboxRelay relay, CompletableFuture<?> prepared) {}
+    record Target(DataSource source, Relay relay, CompletableFuture<?> prepared) {}
 
     /** Creates the tables of the default database. Blocks. */
     DatabaseRelays(DataSource database, FtqClient client, FtqProperties properties) throws SQLException {
@@ -45,8 +46,7 @@ final class DatabaseRelays implements AutoCloseable {
         DataSource source = withoutTenant.orElse(database);
         // In a test, the relay uses the connection that has just committed: the pool may have no other.
         boolean sharesConnection = properties.inMemory() && source.equals(database);
-        OutboxRelay relay =
-                new OutboxRelay(sharesConnection ? new TransactionAwareDataSourceProxy(source) : source, client);
+        Relay relay = relayOf(sharesConnection ? new TransactionAwareDataSourceProxy(source) : source);
         this.main = new Target(source, relay, CompletableFuture.completedFuture(true));
         if (withoutTenant.isPresent()) {
             shareWithOnce(source, relay);
@@ -61,7 +61,13 @@ final class DatabaseRelays implements AutoCloseable {
         followRouting();
     }
 
-    private void prepare(DataSource source, OutboxRelay relay) throws SQLException {
+    private Relay relayOf(DataSource source) {
+        Relay relay = new Relay(source, client);
+        relay.pollEvery(properties.outbox().poll());
+        return relay;
+    }
+
+    private void prepare(DataSource source, Relay relay) throws SQLException {
         if (properties.outbox().createTables()) {
             Outbox.createTables(source);
         }
@@ -73,8 +79,8 @@ final class DatabaseRelays implements AutoCloseable {
     }
 
     /** Must precede {@link #prepare}. Otherwise all workers of the JVM, also those of another cluster, would start relays for the database. */
-    private void shareWithOnce(DataSource source, OutboxRelay relay) {
-        Once.addDatabase(source, relay, properties.once().schemas().toArray(String[]::new));
+    private void shareWithOnce(DataSource source, Relay relay) {
+        KnownDatabases.name(source, relay, properties.once().schemas());
     }
 
     /** An application may add and remove tenants while it runs. */
@@ -85,7 +91,7 @@ final class DatabaseRelays implements AutoCloseable {
         List<DataSource> listed = Routing.targetsOf(database);
         for (DataSource source : listed) {
             if (!source.equals(database) && !targets.containsKey(source)) {
-                OutboxRelay relay = new OutboxRelay(source, client);
+                Relay relay = relayOf(source);
                 shareWithOnce(source, relay);
                 targets.put(source, new Target(source, relay, prepareInBackground(source, relay)));
             }
@@ -95,7 +101,7 @@ final class DatabaseRelays implements AutoCloseable {
                 .toList());
     }
 
-    private CompletableFuture<?> prepareInBackground(DataSource source, OutboxRelay relay) {
+    private CompletableFuture<?> prepareInBackground(DataSource source, Relay relay) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
@@ -161,7 +167,7 @@ final class DatabaseRelays implements AutoCloseable {
             targets.remove(target.source());
             Once.removeDatabase(target.source());
         }
-        OutboxRelay.closeAll(ended.stream().map(Target::relay).toList());
+        Relay.closeAll(ended.stream().map(Target::relay).toList());
     }
 
     @Override

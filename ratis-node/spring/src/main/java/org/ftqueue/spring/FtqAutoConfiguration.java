@@ -100,7 +100,7 @@ public final class FtqAutoConfiguration {
                 outbox.orElse(null),
                 properties.outbox().enabled() ? null : new PushAfterCommit(declarations),
                 Stream.of(reactive).findFirst(),
-                true);
+                false);
     }
 
     @Bean

@@ -41,7 +41,8 @@ record FtqProperties(
 
     record Outbox(
             @DefaultValue("true") boolean enabled,
-            @DefaultValue("true") boolean createTables) {}
+            @DefaultValue("true") boolean createTables,
+            @DefaultValue("50ms") Duration poll) {}
 
     record Once(
             @DefaultValue("7d") @DurationUnit(ChronoUnit.DAYS)

@@ -70,7 +70,15 @@ public class FtqTemplate {
         this.remembers = remembers;
     }
 
-    /** Returns a template whose pushes a running job does not remember, so that each retry makes them again. */
+    /**
+     * Returns a template whose pushes a running job remembers, so that a retry skips an equal call and gets the first id. Use it only if
+     * each run of the job makes the same calls; a job that resumes makes new calls that look like the old.
+     */
+    public FtqTemplate remembering() {
+        return new FtqTemplate(observations, declarations, outbox, afterCommit, reactiveManager, true);
+    }
+
+    /** Returns a template with the default: each retry of a job makes its pushes again. */
     public FtqTemplate withoutRemembering() {
         return new FtqTemplate(observations, declarations, outbox, afterCommit, reactiveManager, false);
     }
@@ -87,7 +95,7 @@ public class FtqTemplate {
 
     /**
      * Pushes a job. In a transaction, the push is a row of the outbox; in a listener after the transaction, that row commits by itself.
-     * Otherwise this blocks until the cluster has stored the job. A running job then remembers the call, and a retry skips an equal one.
+     * Otherwise this blocks until the cluster has stored the job. A retry of the calling job pushes again; see {@link #remembering}.
      *
      * @param job a {@code byte[]} or {@code String} is the body itself; anything else is written as JSON
      * @throws org.ftqueue.api.RejectedException if the cluster refuses it
@@ -111,7 +119,11 @@ public class FtqTemplate {
                 afterCommit.sendNow(label, push);
             } else {
                 requireNoTransaction("a push");
-                send(label, options, push);
+                if (outbox == null || outbox.awaitEarlierRows(label, options)) {
+                    send(label, options, push);
+                } else {
+                    outbox.addAlone(push);
+                }
             }
         });
     }
@@ -127,9 +139,9 @@ public class FtqTemplate {
     }
 
     /**
-     * Pushes a job, and returns its id; for a unique duplicate, that of the waiting job. A call that a retry skips returns the first id. Blocks.
+     * Pushes a job, and returns its id; for a unique duplicate, that of the waiting job. Blocks.
      *
-     * @throws IllegalStateException in a transaction
+     * @throws IllegalStateException in a transaction, or if earlier jobs of its group stay in the outbox for a second
      * @throws IllegalArgumentException with a deduplication key
      */
     public ItemId pushForId(String queue, Object job, PushOptions options) {
@@ -140,6 +152,11 @@ public class FtqTemplate {
             throw new IllegalArgumentException("a deduplication key remembers no id; use push, or a unique key");
         }
         requireNoTransaction("a push");
+        if (outbox != null && !outbox.awaitEarlierRows(Label.of(queue), options)) {
+            throw new IllegalStateException(
+                    "earlier jobs with this group or key still wait in ftq_outbox, so nothing was pushed;"
+                            + " use push, which goes behind them, or see the health of ftqueue and try again");
+        }
         List<ItemId> ids = new ArrayList<>();
         observations.push(queue, options, traced -> {
             Label label = Label.of(queue);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.relay.Relay;
 
 /** The health of cluster, declarations, workers and relays, for either version of Spring Boot. Thread-safe. */
 final class HealthCheck {
@@ -19,12 +19,12 @@ final class HealthCheck {
 
     private final FtqClient client;
     private final FtqLifecycle lifecycle;
-    private final Supplier<List<OutboxRelay>> relays;
+    private final Supplier<List<Relay>> relays;
     private CompletableFuture<?> probe = CompletableFuture.completedFuture(true);
 
     record Report(String status, Map<String, Object> details) {}
 
-    HealthCheck(FtqClient client, FtqLifecycle lifecycle, Supplier<List<OutboxRelay>> relays) {
+    HealthCheck(FtqClient client, FtqLifecycle lifecycle, Supplier<List<Relay>> relays) {
         this.client = client;
         this.lifecycle = lifecycle;
         this.relays = relays;
@@ -45,7 +45,7 @@ final class HealthCheck {
         }
         Set<String> missing = new TreeSet<>();
         Map<String, String> refusals = new TreeMap<>();
-        for (OutboxRelay relay : relays.get()) {
+        for (Relay relay : relays.get()) {
             relay.failure().ifPresent(failure -> details.putIfAbsent("outbox", failure));
             missing.addAll(relay.missingQueues());
             refusals.putAll(relay.refusals());

@@ -59,6 +59,7 @@ final class JobRollbackRules implements BeanPostProcessor, PriorityOrdered, Bean
             // The manager's own collection may be immutable.
             List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
             listeners.add(NO_COMMIT_IF_INTERRUPTED);
+            listeners.add(new WritingTransactions());
             manager.setTransactionExecutionListeners(listeners);
         }
         JoiningTransactions.watchTemplatesOf(bean, name);

@@ -2,7 +2,7 @@ package org.ftqueue.spring;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import org.ftqueue.outbox.OnceTransactions;
+import org.ftqueue.outbox.once.OnceTransactions;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.TransactionSynchronization;

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToDoubleFunction;
 import org.ftqueue.internal.env.DaemonThreads;
-import org.ftqueue.outbox.OutboxRelay.Backlog;
+import org.ftqueue.outbox.relay.Relay.Backlog;
 import org.jspecify.annotations.Nullable;
 
 /** The gauges {@code ftqueue.outbox.*}. A slow database delays a scrape by at most a second for each gauge. Thread-safe. */

@@ -1,6 +1,7 @@
 package org.ftqueue.spring;
 
 import java.lang.reflect.Method;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +28,14 @@ final class Routing {
         while (inner instanceof DelegatingDataSource proxy) {
             inner = proxy.getTargetDataSource();
         }
-        return inner instanceof AbstractRoutingDataSource routing ? Optional.of(routing) : Optional.empty();
+        try {
+            // Libraries for tracing wrap the bean in a class of their own.
+            return inner != null && inner.isWrapperFor(AbstractRoutingDataSource.class)
+                    ? Optional.of(inner.unwrap(AbstractRoutingDataSource.class))
+                    : Optional.empty();
+        } catch (SQLException noWrapper) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the targets of a DataSource that routes and lists them, or else the DataSource itself. */

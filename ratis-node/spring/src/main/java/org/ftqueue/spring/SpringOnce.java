@@ -175,8 +175,7 @@ final class SpringOnce implements WorkerMethod.Guard, SmartInitializingSingleton
         }
         if (properties.inMemory()) {
             beans.getBean(InMemoryFtq.class)
-                    .beforePurge(() ->
-                            Routing.targetsOf(database).forEach(each -> SpringOutbox.deleteRows(each, "ftq_once")));
+                    .beforePurge(() -> Routing.targetsOf(database).forEach(SpringOutbox::deleteOnceRows));
         }
         prepared = database;
         return database;

@@ -10,9 +10,10 @@ import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.relay.Relay;
 import org.ftqueue.spring.DatabaseRelays.Target;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
@@ -26,6 +27,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class SpringOutbox implements JobOutbox, AutoCloseable {
     private static final Log LOG = LogFactory.getLog(FtqTemplate.class);
     private static final String OFF = "set ftqueue.outbox.enabled=false";
+    private static final Duration WAIT_FOR_GROUP = Duration.ofSeconds(1);
 
     private final DataSource database;
     private final FtqClient client;
@@ -47,7 +49,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     }
 
     @Override
-    public List<OutboxRelay> relays() {
+    public List<Relay> relays() {
         return relays.all().stream().map(Target::relay).toList();
     }
 
@@ -57,7 +59,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     }
 
     @Override
-    public OutboxRelay.Backlog backlog() throws SQLException {
+    public Relay.Backlog backlog() throws SQLException {
         return relays.backlog();
     }
 
@@ -67,7 +69,9 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
         // A service that a listener has called leaves only the connection behind.
         boolean afterService = bound.isPresent() && !TransactionSynchronizationManager.isSynchronizationActive();
         try {
-            if (AfterCommit.inTransaction()) {
+            if (AfterCommit.inTransaction() && TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+                addAfterReadOnly(command);
+            } else if (AfterCommit.inTransaction()) {
                 Connection connection = bound.orElseThrow(() -> new IllegalStateException(
                                 "this transaction is not one of the primary DataSource, which has the outbox;"
                                         + " push in one that is, or " + OFF))
@@ -88,10 +92,49 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
         }
     }
 
+    /** A read-only transaction cannot hold a row, and has no data that the job must commit with. One around it may have. */
+    private void addAfterReadOnly(QueueCommand command) {
+        if (WritingTransactions.anyOpen()) {
+            throw new IllegalStateException(
+                    "a push in a read-only transaction would stay if the writing transaction around it rolls back;"
+                            + " push in the writing one, or leave out readOnly");
+        }
+        AfterCommit.registerRaising("a push of a read-only transaction", () -> addAlone(command));
+    }
+
+    @Override
+    public void addAlone(QueueCommand command) {
+        try {
+            commitAlone(command, Optional.empty());
+        } catch (SQLException e) {
+            throw translated(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while a row was added to ftq_outbox", e);
+        }
+    }
+
+    @Override
+    public boolean awaitEarlierRows(Label queue, PushOptions options) {
+        if (options.group().isEmpty() && !options.replace()) {
+            return true;
+        }
+        try {
+            Target target = relays.ofThisThread().orElse(relays.main());
+            return target.relay().awaitEarlierRows(queue, options, inMemory ? Duration.ZERO : WAIT_FOR_GROUP);
+        } catch (SQLException e) {
+            throw translated(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while earlier jobs of the group wait in ftq_outbox", e);
+        }
+    }
+
     private Target insert(Connection connection, QueueCommand command) throws SQLException, InterruptedException {
         Optional<Target> listed = relays.ofThisThread();
         Target target = listed.orElse(relays.main());
-        if (listed.isEmpty()) {
+        // A wrapper can hide that the DataSource routes.
+        if (listed.isEmpty() || target.relay().isOfOtherThan(connection)) {
             target.relay()
                     .requireServed(
                             connection,
@@ -141,7 +184,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
         } else if (connectionIsFree) {
             target.relay().flush();
         } else {
-            new OutboxRelay(target.source(), client).flush();
+            new Relay(target.source(), client).flush();
         }
     }
 
@@ -165,17 +208,24 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     @Override
     public void purge() {
         for (Target target : relays.all()) {
-            deleteRows(target.source(), "ftq_outbox");
+            try {
+                // A connection of its own, since the transaction of a test rolls back.
+                new Relay(target.source(), client).dropRows();
+            } catch (SQLException e) {
+                throw translated(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
             target.relay().forgetRefusals();
         }
     }
 
-    /** Empties one of FTQueue's tables between two tests. */
-    static void deleteRows(DataSource database, String table) {
+    /** Empties {@code ftq_once} between two tests. */
+    static void deleteOnceRows(DataSource database) {
         // A connection of its own, since the transaction of a test rolls back.
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.executeUpdate("DELETE FROM " + table);
+            statement.executeUpdate("DELETE FROM ftq_once");
             if (!connection.getAutoCommit()) {
                 connection.commit();
             }

@@ -6,7 +6,7 @@ import javax.sql.DataSource;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.internal.worker.JobRun;
-import org.ftqueue.outbox.OnceTransactions;
+import org.ftqueue.outbox.once.OnceTransactions;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;

@@ -10,7 +10,7 @@ import org.ftqueue.Dice;
 import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.client.WorkItem;
-import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.outbox.once.OnceScenario;
 import org.ftqueue.spring.OnceLikeATransactionTest.Ledger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

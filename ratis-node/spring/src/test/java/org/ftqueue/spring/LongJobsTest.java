@@ -12,7 +12,7 @@ import javax.sql.DataSource;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.WorkItem;
-import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.outbox.once.OnceScenario;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

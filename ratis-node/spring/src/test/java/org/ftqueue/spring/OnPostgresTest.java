@@ -15,7 +15,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkItem;
-import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.outbox.once.OnceScenario;
 import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterAll;

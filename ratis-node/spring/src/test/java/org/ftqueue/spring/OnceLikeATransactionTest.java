@@ -18,7 +18,7 @@ import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
-import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.outbox.once.OnceScenario;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;

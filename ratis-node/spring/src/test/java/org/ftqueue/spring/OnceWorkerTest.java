@@ -1,7 +1,7 @@
 package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.outbox.OnceScenario.balance;
+import static org.ftqueue.outbox.once.OnceScenario.balance;
 import static org.ftqueue.spring.TransactionsTest.application;
 
 import jakarta.persistence.Entity;
@@ -20,8 +20,8 @@ import javax.sql.DataSource;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.OnceScenario;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.once.OnceScenario;
+import org.ftqueue.outbox.relay.Sql;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

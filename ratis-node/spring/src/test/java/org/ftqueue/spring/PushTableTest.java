@@ -93,14 +93,10 @@ class PushTableTest {
             return through != Through.NEW_TRANSACTION;
         }
 
-        /** Without once, the retry commits a second transaction. A push outside one is remembered. */
-        int jobs(boolean outbox) {
-            boolean direct = through == Through.NO_SERVICE || through == Through.AFTER_A_SERVICE;
-            boolean inListener = place == Place.AFTER_COMMIT_LISTENER || place == Place.AFTER_COMPLETION_LISTENER;
-            boolean repeatsTransaction = place == Place.NO_TRANSACTION
-                    ? !direct
-                    : caller == Caller.JOB && (outbox || !inListener || through != Through.AFTER_A_SERVICE);
-            return repeatsTransaction && call == Call.PUSH && firstRun == FirstRun.FAILS_AFTER_THE_COMMIT ? 2 : 1;
+        /** A retry repeats what is outside once, unless it is a result. */
+        int jobs() {
+            boolean repeats = place == Place.NO_TRANSACTION || caller == Caller.JOB;
+            return repeats && call == Call.PUSH && firstRun == FirstRun.FAILS_AFTER_THE_COMMIT ? 2 : 1;
         }
     }
 
@@ -390,7 +386,7 @@ class PushTableTest {
         List<String> wrong = new ArrayList<>();
         for (int cell = 0; cell < CELLS.size(); cell++) {
             int count = Collections.frequency(arrived, String.valueOf(cell));
-            if (chosen.test(CELLS.get(cell)) && count != CELLS.get(cell).jobs(outbox)) {
+            if (chosen.test(CELLS.get(cell)) && count != CELLS.get(cell).jobs()) {
                 wrong.add(CELLS.get(cell) + " has " + count + " jobs\n");
             }
         }

@@ -81,7 +81,7 @@ class RememberedPushesTest {
         log.setFilter(line -> !lines.add(line.getMessage()));
         try {
             afterThreeRuns(
-                    (jobs, item) -> ids.add(jobs.pushForId("jobs", "mail")),
+                    (jobs, item) -> ids.add(jobs.remembering().pushForId("jobs", "mail")),
                     ftq -> assertThat(ftq.items("jobs")).singleElement().satisfies(mail -> {
                         assertThat(ids).containsExactly(mail.id(), mail.id(), mail.id());
                         assertThat(mail.attributes().values()).containsKey("span");
@@ -93,9 +93,17 @@ class RememberedPushesTest {
     }
 
     @Test
-    void onlyEqualCallsAreSkipped() {
+    void aJobThatResumesPushesEachOfItsEqualCalls() {
         afterThreeRuns(
-                (jobs, item) -> {
+                (jobs, item) -> jobs.push("jobs", "refund 500"),
+                ftq -> assertThat(ftq.texts("jobs")).containsExactly("refund 500", "refund 500", "refund 500"));
+    }
+
+    @Test
+    void onlyEqualCallsThatAskForItAreSkipped() {
+        afterThreeRuns(
+                (plain, item) -> {
+                    FtqTemplate jobs = plain.remembering();
                     jobs.push("jobs", "twice");
                     jobs.push("jobs", "twice");
                     jobs.push("jobs", "due", PushOptions.NONE.delayedBy(item.deliveries()));

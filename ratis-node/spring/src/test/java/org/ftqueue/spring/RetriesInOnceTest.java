@@ -11,7 +11,7 @@ import java.time.Duration;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.ftqueue.client.WorkItem;
-import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.outbox.once.OnceScenario;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

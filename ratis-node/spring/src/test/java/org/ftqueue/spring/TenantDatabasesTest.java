@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -116,6 +117,36 @@ class TenantDatabasesTest {
             assertThat(context.getBean(HealthCheck.class).check().details()).isEmpty();
             await().until(() -> context.getBean(JobOutbox.class).backlog().rows() == 0);
         });
+    }
+
+    /** Libraries for tracing wrap the bean. One that does not unwrap hides the targets. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void behindAWrapperATargetIsRelayedOrItsPushThrows(boolean unwraps) {
+        routing.setDefaultTargetDataSource(newDatabase());
+        routing.setTargetDataSources(tenants);
+        routing.afterPropertiesSet();
+        DataSource wrapper = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (self, method, arguments) -> switch (method.getName()) {
+                    case "equals" -> self == arguments[0];
+                    case "isWrapperFor" -> unwraps && routing.isWrapperFor((Class<?>) arguments[0]);
+                    default -> method.invoke(routing, arguments);
+                });
+        TransactionsTest.application(true)
+                .withPropertyValues("ftqueue.in-memory=false")
+                .withBean(FtqClient.class, node::client)
+                .withBean(DataSource.class, () -> wrapper)
+                .run(context -> {
+                    if (unwraps) {
+                        order(context, "acme");
+                        assertThat(awaitJobs(1)).containsExactly("acme");
+                    } else {
+                        Outbox.createTables((DataSource) tenants.get("acme"));
+                        assertThatThrownBy(() -> order(context, "acme")).hasMessageContaining("no relay is known");
+                    }
+                });
     }
 
     /** The first context drains its relays when it closes. */

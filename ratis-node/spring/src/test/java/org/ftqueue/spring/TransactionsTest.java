@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
@@ -352,6 +353,48 @@ class TransactionsTest {
                     assertThat(context.getBean(InMemoryFtq.class).texts("jobs"))
                             .containsExactly("a", "b", "c", "d", "e");
                 });
+    }
+
+    @Test
+    void aPushInAReadOnlyTransactionFollowsItsCommitUnlessAWritingOneIsAroundIt() {
+        application(true).run(context -> {
+            InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+            FtqTemplate jobs = context.getBean(FtqTemplate.class);
+            TransactionTemplate writing = context.getBean(TransactionTemplate.class);
+            TransactionTemplate reading = new TransactionTemplate(writing.getTransactionManager());
+            reading.setReadOnly(true);
+            reading.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+            reading.executeWithoutResult(status -> {
+                jobs.push("jobs", "rolled back");
+                status.setRollbackOnly();
+            });
+            reading.executeWithoutResult(status -> {
+                jobs.push("jobs", "a");
+                assertThat(ftq.texts("jobs")).isEmpty();
+            });
+            writing.executeWithoutResult(outer -> {
+                assertThatThrownBy(() -> reading.executeWithoutResult(status -> jobs.push("jobs", "never")))
+                        .hasMessageContaining("push in the writing one");
+                afterCompletion(() -> reading.executeWithoutResult(status -> jobs.push("jobs", "b")));
+            });
+            assertThat(ftq.texts("jobs")).containsExactly("a", "b");
+        });
+    }
+
+    @Test
+    void aDirectPushGoesBehindTheWaitingRowsOfItsGroup() {
+        application(true).run(context -> {
+            InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+            FtqTemplate jobs = context.getBean(FtqTemplate.class);
+            context.getBean(TransactionTemplate.class)
+                    .executeWithoutResult(status -> jobs.pushInGroup("late", "g", "opened"));
+            ftq.create("late");
+            assertThatThrownBy(() -> jobs.pushForId("late", "never", PushOptions.NONE.inGroup(Label.of("g"))))
+                    .hasMessageContaining("nothing was pushed");
+            jobs.pushInGroup("late", "other", "at once");
+            jobs.pushInGroup("late", "g", "closed");
+            assertThat(ftq.texts("late")).containsExactly("at once", "opened", "closed");
+        });
     }
 
     @Test

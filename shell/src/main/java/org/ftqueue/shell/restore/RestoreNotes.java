@@ -69,6 +69,9 @@ public final class RestoreNotes {
         } else {
             lines.add("workers get jobs as soon as the nodes run, because of --no-paused");
         }
+        if (state.restoredQueues().needsAdoption()) {
+            lines.add("outbox relays move no rows; unless this is a rehearsal, run: ftq outbox adopt --restored");
+        }
         return lines;
     }
 

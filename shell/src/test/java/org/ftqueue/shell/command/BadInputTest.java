@@ -60,8 +60,8 @@ class BadInputTest {
             2 | --max-bytes 0 would mean no limit | queue set q --max-bytes 0MB
             2 | --max-items 0 would mean no limit | --check -e 'queue set q --max-items 0'
             2 | that would be a group named '-' | group set q - --rate 1/s
-            2 | up to 500 rows can be pushed twice | queue purge ftq.outbox.7 --yes
-            2 | use 'ftq queue destroy' with --force | queue destroy ftq.outbox.7
+            2 | not both | outbox adopt --send-rows --drop-rows
+            2 | give it alone | outbox adopt --restored --drop-rows
             2 | items and --file are given | queue push q item --file x
             2 | --attr 'tenant' has no value; write --attr NAME=VALUE | queue push q a --attr tenant
             2 | --attr 'a b': the name of an attribute has 1 to 256 characters | queue push q a --attr 'a b=1'
@@ -451,8 +451,7 @@ class BadInputTest {
                 "queue push q '{\"a\":1}' {} {name}",
                 "queue push q --attr a=1 --delay 1h -- b=2 30m",
                 "queue set q --rate 0.5/s --max-leased none --keep-done 0",
-                "group set --rate 1/s -- q -",
-                "queue destroy ftq.outbox.7 --force"
+                "group set --rate 1/s -- q -"
             })
     void whatARefusalProposesIsAccepted(String line) {
         TestEnvironment world = new TestEnvironment(state);

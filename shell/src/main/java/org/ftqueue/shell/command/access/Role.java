@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
-import org.ftqueue.statemachine.access.RelayQueues;
 import org.ftqueue.statemachine.machine.Glob;
+import org.ftqueue.statemachine.machine.RelayLabel;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -74,7 +74,7 @@ enum Role {
     boolean includes(AccessGrant held, List<AccessGrant> ofRole) {
         return this == ADMIN
                 || (held.rights().minus(rights).isEmpty()
-                        && ((this == WORKER && RelayQueues.isLabel(held.pattern()))
+                        && ((this == WORKER && RelayLabel.is(held.pattern()))
                                 || ofRole.stream().anyMatch(grant -> covers(grant.pattern(), held.pattern()))));
     }
 

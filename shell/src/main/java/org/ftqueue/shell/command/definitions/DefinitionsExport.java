@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.internal.wire.queue.SettingValues;
@@ -19,6 +20,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
 import org.ftqueue.shell.render.Output;
+import org.ftqueue.statemachine.machine.RelayLabel;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -61,8 +63,9 @@ final class DefinitionsExport extends ReadingCommand {
             }
         }
         boolean admin = cluster.callerIsAdmin();
-        Definitions file =
-                new Definitions(scope, queues, schedules, admin ? cluster.grants(scope) : new TreeMap<>(), admin);
+        SortedMap<Definitions.Holder, Rights> grants = admin ? cluster.grants(scope) : new TreeMap<>();
+        grants.keySet().removeIf(holder -> RelayLabel.is(holder.pattern()));
+        Definitions file = new Definitions(scope, queues, schedules, grants, admin);
         byte[] yaml = DefinitionsWriter.yaml(file, undeclared).getBytes(StandardCharsets.UTF_8);
         Output output = shell.output();
         output.write(yaml);

@@ -21,7 +21,7 @@ import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.Definitions.Holder;
 import org.ftqueue.shell.command.definitions.file.DefinitionsWriter;
 import org.ftqueue.shell.command.definitions.file.Written;
-import org.ftqueue.statemachine.access.RelayQueues;
+import org.ftqueue.statemachine.machine.RelayLabel;
 
 /** Plans the grants of a file. Only an admin changes rights, and no file touches {@code admin}, so an apply cannot lock itself out. */
 record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
@@ -89,7 +89,7 @@ record GrantPlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
 
     /** The cluster grants a relay its queue, whose random label the author of a file does not know. */
     private boolean isOwned(Holder holder) {
-        return file.grants().containsKey(holder) || (file.scope().isGiven() && !RelayQueues.isLabel(holder.pattern()));
+        return file.grants().containsKey(holder) || (file.scope().isGiven() && !RelayLabel.is(holder.pattern()));
     }
 
     private void change(Holder holder, Rights now, Rights after, List<AccessGrant> allAfter) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
@@ -16,8 +17,12 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.internal.wire.queue.ManagementOps;
+import org.ftqueue.internal.wire.queue.OutboxOps;
+import org.ftqueue.report.MissingRelay;
+import org.ftqueue.shell.command.outbox.Checkpoints;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.QueuePages;
@@ -35,7 +40,7 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
      *
      * @param batches the unfinished ones
      * @param queues  those with outcomes or orphaned dead letters
-     * @param stuck   the rows of {@link StuckQueues}
+     * @param stuck   the rows of {@link StuckQueues}, and those of missing relays
      */
     record Jobs(
             List<ScheduleInfo> schedules,
@@ -72,9 +77,33 @@ record JobsCheck(Supplier<Jobs> jobs) implements Check {
                                 .flatMap(queue -> FullGroup.of(queue, client).stream())
                                 .limit(MOST_NAMED)
                                 .toList(),
-                        StuckQueues.of(queues, queue -> described(queue, client)));
+                        Stream.concat(
+                                        StuckQueues.of(queues, queue -> described(queue, client)).stream(),
+                                        missingRelays(client))
+                                .toList());
             }
         });
+    }
+
+    private static Stream<Finding> missingRelays(FtqClient client) {
+        List<MissingRelay> all =
+                Checkpoints.all(query -> client.query(OutboxOps.OUTBOXES, query).join()).checkpoints().stream()
+                        .filter(OutboxReport.Entry::lacksRelay)
+                        .map(MissingRelay::new)
+                        .toList();
+        Stream<Finding> named = all.stream()
+                .limit(MOST_NAMED)
+                .map(missing -> noRelay("database " + missing.database(), missing.finding(), missing.remedy()));
+        return all.size() <= MOST_NAMED
+                ? named
+                : Stream.concat(
+                        named,
+                        Stream.of(noRelay(
+                                "databases", (all.size() - MOST_NAMED) + " more", "'ftq outbox list' shows all")));
+    }
+
+    private static Finding noRelay(String about, String finding, String remedy) {
+        return new Finding(StuckQueues.CHECK, about, Verdict.WARNING, "noRelay: " + finding, remedy);
     }
 
     /** Returns empty if the queue was destroyed since the listing. */

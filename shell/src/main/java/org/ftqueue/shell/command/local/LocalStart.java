@@ -10,10 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.QueueCommand.ChangeClaims;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.AllowedUsers;
 import org.ftqueue.env.LocalUsers;
 import org.ftqueue.internal.cluster.Endpoints;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.worker.RelayAccess;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.offline.Restore;
 import org.ftqueue.report.RaftTransport;
@@ -137,6 +141,9 @@ final class LocalStart extends ShellCommand implements Trait.StartsTemporary {
         } else {
             new ClusterSwitch(shell).restored(cluster.root());
         }
+        if (temporary.isGiven()) {
+            declareTemporary(shell);
+        }
         if (!shell.output().format().isData()) {
             console(cluster, view).ifPresent(shell.output()::remark);
             view.leader()
@@ -145,6 +152,14 @@ final class LocalStart extends ShellCommand implements Trait.StartsTemporary {
                     .ifPresent(shell.output()::remark);
         }
         return ExitCode.APPLIED;
+    }
+
+    /** A database that a test has used then needs no adoption. */
+    private static void declareTemporary(Invocation shell) {
+        try (FtqClient client =
+                FtqClient.connect(ClientOptions.of(shell.cluster().nodes()).withDeadline(shell.deadline()))) {
+            RelayAccess.statesOf(client).execute(new ChangeClaims(ChangeClaims.Change.BECOME_TEMPORARY));
+        }
     }
 
     private boolean hasTls() {

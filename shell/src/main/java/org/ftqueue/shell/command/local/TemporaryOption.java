@@ -50,6 +50,10 @@ public final class TemporaryOption {
         return own.orElseGet(() -> shell.environment().state().unlessTest(usual));
     }
 
+    boolean isGiven() {
+        return temporary;
+    }
+
     /** Returns the name for what is new in this directory. */
     public static String name(Invocation shell, Path root) {
         return shell.environment().state().temporary().equals(Optional.of(root)) ? "temporary" : "local";

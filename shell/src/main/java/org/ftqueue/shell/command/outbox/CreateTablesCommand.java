@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
         name = "create-tables",
         description = {
             "Create the tables ftq_outbox, ftq_outbox_identity and ftq_once, unless they exist.",
-            "Tables of 0.4.0 get the columns for a plain INSERT, and keep their rows. It needs no cluster."
+            "Tables of earlier releases get the columns that they lack, and keep their rows. It needs no cluster."
         },
         footer = {
             "",

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -29,10 +31,14 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.render.ErrorLines;
 import org.jspecify.annotations.Nullable;
 
-/** Connections to one database, with a driver from {@code lib/jdbc}. It keeps one for each thread that needs one. Thread-safe. */
+/** Connections to one database, with a driver from {@code lib/jdbc}. It keeps one for a second after its use. Thread-safe. */
 final class Database implements DataSource, AutoCloseable {
     /** After a failover, the name of the host leads elsewhere, while the old server may keep its connections. */
     private static final long LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** So a standby holds no connection between its looks, and the active relay keeps its own. */
+    private static final Executor AFTER_IDLE_TIME =
+            CompletableFuture.delayedExecutor(1_100, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final DatabaseUrl url;
     private final Driver driver;
@@ -46,7 +52,7 @@ final class Database implements DataSource, AutoCloseable {
      */
     private volatile boolean refusedWithoutTls;
 
-    private record Kept(Connection connection, long openedNanos) {}
+    private record Kept(Connection connection, long openedNanos, long uses) {}
 
     /**
      * Loads the driver, and does not connect yet.
@@ -107,7 +113,7 @@ final class Database implements DataSource, AutoCloseable {
     @Override
     public Connection getConnection() throws SQLException {
         Kept found = idle.poll();
-        Kept kept = found != null ? found : new Kept(connect(), System.nanoTime());
+        Kept kept = found != null ? found : new Kept(connect(), System.nanoTime(), 0);
         return (Connection) Proxy.newProxyInstance(
                 Database.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("close")) {
@@ -166,7 +172,21 @@ final class Database implements DataSource, AutoCloseable {
         if (closed || kept.connection().isClosed() || System.nanoTime() - kept.openedNanos() > LIFETIME_NANOS) {
             kept.connection().close();
         } else {
-            idle.add(kept);
+            Kept used = new Kept(kept.connection(), kept.openedNanos(), kept.uses() + 1);
+            idle.add(used);
+            AFTER_IDLE_TIME.execute(() -> {
+                if (idle.remove(used)) {
+                    close(used);
+                }
+            });
+        }
+    }
+
+    private static void close(Kept kept) {
+        try {
+            kept.connection().close();
+        } catch (SQLException broken) {
+            // It has no open transaction.
         }
     }
 
@@ -174,11 +194,7 @@ final class Database implements DataSource, AutoCloseable {
     public void close() {
         closed = true;
         for (Kept kept = idle.poll(); kept != null; kept = idle.poll()) {
-            try {
-                kept.connection().close();
-            } catch (SQLException broken) {
-                // It has no open transaction.
-            }
+            close(kept);
         }
     }
 

@@ -45,6 +45,10 @@ final class DatabaseOptions {
             description = "File with the URL, which may have USER:PASSWORD@ (default: the URL in FTQ_DATABASE_URL).")
     private @Nullable Path file;
 
+    boolean isGiven() {
+        return url != null || file != null;
+    }
+
     /** Throws a {@link Failure} that does not quote the URL. */
     DatabaseUrl url(Map<String, String> variables) throws IOException {
         DatabaseUrl given = given(variables).withDefault("password", PASSWORD, variables);
@@ -89,8 +93,9 @@ final class DatabaseOptions {
     private static DatabaseUrl parse(String text, String source, Map<String, String> variables) {
         String stripped = text.replace("\uFEFF", "").strip();
         if (stripped.matches("(?is)(?:(?:jdbc:)?sqlite3?(?:\\+\\w+)?|file):.*")) {
-            throw Failure.usage(source + " names SQLite, which has no outbox; for the table of once, run"
-                    + " 'ftq outbox schema sqlite | sqlite3 FILE'");
+            throw Failure.usage(
+                    source
+                            + " names SQLite, which this command cannot open; 'ftq outbox schema sqlite' and 'ftq outbox adopt --sql' print statements for it");
         }
         return DatabaseUrl.parse(stripped, variables)
                 .orElseThrow(

@@ -11,6 +11,9 @@ import picocli.CommandLine.Command;
     CreateTablesCommand.class,
     SchemaCommand.class,
     CheckpointQueueCommand.class,
-    UnsentCommand.class
+    UnsentCommand.class,
+    ListCommand.class,
+    AdoptCommand.class,
+    ForgetCommand.class
 })
 public final class OutboxCommands extends CommandGroup {}

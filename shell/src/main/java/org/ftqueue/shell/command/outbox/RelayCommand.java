@@ -8,7 +8,7 @@ import org.ftqueue.api.HostAndPort;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ProbeServer;
 import org.ftqueue.env.LocalUsers;
-import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.relay.Relay;
 import org.ftqueue.shell.environment.Clients;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -36,16 +36,13 @@ import picocli.CommandLine.Option;
             "  ftq outbox relay --database-file shop.url --http 127.0.0.1:7701"
         })
 final class RelayCommand extends ShellCommand {
-    private static final Duration SHORTEST_POLL = Duration.ofMillis(1);
-    private static final Duration LONGEST_POLL = Duration.ofSeconds(1);
-
     @Mixin
     private DatabaseOptions options = new DatabaseOptions();
 
     @Option(
             names = "--poll",
             paramLabel = "TIME",
-            description = "Time between two polls while this relay is active, at most 1s (default: 50ms).")
+            description = "Time between two polls while this relay is active, 1ms to 30s (default: 50ms).")
     private Duration poll = Duration.ofMillis(50);
 
     @Option(
@@ -61,9 +58,6 @@ final class RelayCommand extends ShellCommand {
     @SuppressWarnings("try") // The log only has to be open.
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         DatabaseUrl url = options.url(shell.environment().variables());
-        if (poll.compareTo(SHORTEST_POLL) < 0 || poll.compareTo(LONGEST_POLL) > 0) {
-            throw Failure.usage("--poll takes 1ms to 1s");
-        }
         Optional<HostAndPort> address = Optional.ofNullable(http).map(this::address);
         if (shell.options().only().isPresent()) {
             throw Failure.usage("a relay uses all nodes; leave out --only");
@@ -73,10 +67,15 @@ final class RelayCommand extends ShellCommand {
                 Database database = Database.of(url, shell)) {
             FtqClient client = clients.client(shell.clusterFor("'outbox relay'").nodes(), shell.deadline());
             clients.usesSession(client);
-            try (OutboxRelay relay = new OutboxRelay(database, client);
+            try (Relay relay = new Relay(database, client);
                     RelayMonitor monitor = new RelayMonitor(relay, client);
                     ProbeServer probes = new ProbeServer(
                             monitor::checks, monitor::metrics, Optional.empty(), LocalUsers.EVERYBODY)) {
+                try {
+                    relay.pollEvery(poll);
+                } catch (IllegalArgumentException e) {
+                    throw Failure.usage("--poll takes 1ms to 30s");
+                }
                 if (address.isPresent()) {
                     listen(probes, address.get());
                     monitor.start();
@@ -93,7 +92,7 @@ final class RelayCommand extends ShellCommand {
                             // Only now does a signal stop it gracefully.
                             shell.print(Result.one(Field.everywhere("database", url.toString())));
                             shell.environment().out().flush();
-                            relay.start(poll);
+                            relay.start();
                             stopped.await();
                             return 0;
                         });

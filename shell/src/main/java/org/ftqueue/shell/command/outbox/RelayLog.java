@@ -6,13 +6,13 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.ftqueue.internal.tls.Secrets;
-import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.outbox.relay.Relay;
 import org.ftqueue.shell.render.ErrorLines;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the relay's log on standard error until it is closed, one line for each event. Thread-safe. */
 final class RelayLog extends Handler implements AutoCloseable {
-    private final Logger logger = Logger.getLogger(OutboxRelay.class.getName());
+    private final Logger logger = Logger.getLogger(Relay.LOGGER);
     private final ErrorLines errors;
 
     RelayLog(PrintStream err) {

@@ -17,8 +17,8 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.Health.Check;
-import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.OutboxRelay.Backlog;
+import org.ftqueue.outbox.relay.Relay;
+import org.ftqueue.outbox.relay.Relay.Backlog;
 import org.jspecify.annotations.Nullable;
 
 /** The health and the metrics of a relay. A thread of its own asks database and cluster, so no probe waits for them. Thread-safe. */
@@ -27,7 +27,7 @@ final class RelayMonitor implements AutoCloseable {
     private static final long CLUSTER_SECONDS = 2;
     private static final Optional<String> STARTING = Optional.of("the relay is starting");
 
-    private final OutboxRelay relay;
+    private final Relay relay;
     private final FtqClient client;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Thread thread = DaemonThreads.unstarted("ftq-outbox-monitor", this::run);
@@ -37,7 +37,7 @@ final class RelayMonitor implements AutoCloseable {
     /** Null while the database cannot be read. */
     private volatile @Nullable Backlog backlog;
 
-    RelayMonitor(OutboxRelay relay, FtqClient client) {
+    RelayMonitor(Relay relay, FtqClient client) {
         this.relay = relay;
         this.client = client;
         gauge("ftqueue_outbox_size", "Rows that wait in ftq_outbox", () -> of(Backlog::rows));
@@ -51,7 +51,7 @@ final class RelayMonitor implements AutoCloseable {
                 () -> relay.refusals().size());
         gauge("ftqueue_outbox_active", "1 while this relay is the active one", () -> relay.isActive() ? 1 : 0);
         gauge("ftqueue_outbox_ready", "1 while /readyz answers 200", () -> Health.passed(checks()) ? 1 : 0);
-        FunctionCounter.builder("ftqueue_outbox_moved_total", relay, OutboxRelay::moved)
+        FunctionCounter.builder("ftqueue_outbox_moved_total", relay, Relay::moved)
                 .description("Rows that this relay has moved to the cluster")
                 .register(registry);
     }

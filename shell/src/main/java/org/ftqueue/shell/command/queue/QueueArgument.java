@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
-import java.util.Optional;
 import org.ftqueue.api.QueueRef;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,15 +20,6 @@ final class QueueArgument {
 
     boolean isGiven() {
         return label != null || id != null;
-    }
-
-    /** Returns the refusal to delete the item by which an outbox relay knows what it has pushed. It looks like a stuck job. */
-    Optional<String> refusalIfOfRelay() {
-        return label != null && label.startsWith("ftq.outbox.")
-                ? Optional.of(
-                        "this queue has the checkpoint of an outbox relay; without it, up to 500 rows can be pushed"
-                                + " twice. Keep it, or if its database is gone, use 'ftq queue destroy' with --force")
-                : Optional.empty();
     }
 
     /** As the person named it. */

@@ -2,7 +2,6 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
@@ -212,11 +211,6 @@ public final class QueueCommands extends CommandGroup {
                 description =
                         "Delete the queue even if it has jobs, kept jobs, workers or a schedule. The schedule stays.")
         private boolean force;
-
-        @Override
-        public Optional<String> likelyMistake(List<String> examined) {
-            return force ? Optional.empty() : argument.refusalIfOfRelay();
-        }
 
         @Override
         protected ExitCode run(Invocation shell) {

@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.queue;
 
-import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.GroupCommand.PurgeGroup;
 import org.ftqueue.api.Label;
@@ -31,11 +30,6 @@ final class QueuePurge extends ShellCommand implements DashedWords, Trait.Remove
 
     @Mixin
     private GroupOption group = new GroupOption();
-
-    @Override
-    public Optional<String> likelyMistake(List<String> examined) {
-        return argument.refusalIfOfRelay();
-    }
 
     @Override
     protected ExitCode run(Invocation shell) {

@@ -23,6 +23,7 @@ import org.ftqueue.config.YamlValue.Pair;
 import org.ftqueue.internal.wire.queue.OptionRow;
 import org.ftqueue.internal.wire.queue.SettingTable;
 import org.ftqueue.internal.wire.queue.SettingValues;
+import org.ftqueue.statemachine.machine.RelayLabel;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a file of definitions, and checks everything that needs no cluster. */
@@ -118,14 +119,18 @@ public final class DefinitionsReader {
         for (Pair entry : mistakes.pairs(top.get("queues"), "jobs: {maxDeliveries: 5}")) {
             int before = mistakes.count();
             SettingValues values = settings(entry);
-            mistakes.checked(entry, () -> Label.of(entry.key())).ifPresent(label -> {
-                queues.put(label, values);
-                if (!scope.allows(label)) {
-                    mistakes.add(entry, OUTSIDE);
-                } else if (mistakes.count() == before) {
-                    correct.put(label, entry);
-                }
-            });
+            // An export of 0.10.0 has the queues of relays, which would let its relays take the database in any
+            // cluster.
+            mistakes.checked(entry, () -> Label.of(entry.key()))
+                    .filter(label -> !RelayLabel.is(label))
+                    .ifPresent(label -> {
+                        queues.put(label, values);
+                        if (!scope.allows(label)) {
+                            mistakes.add(entry, OUTSIDE);
+                        } else if (mistakes.count() == before) {
+                            correct.put(label, entry);
+                        }
+                    });
         }
         QueueDefaults defaults = new QueueDefaults(queues);
         correct.forEach((label, entry) -> {
