@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import threading
-from collections.abc import Callable, Coroutine, Iterator
+from collections.abc import Callable, Coroutine, Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import contextmanager, nullcontext
 from functools import partial, wraps
@@ -306,6 +306,18 @@ class Client(_BaseClient):
             if not _raised(future, error):
                 _abandon_when_done(engine, future, command)
             raise
+
+    def _errors_of(self, commands: Sequence[Command[Any]]) -> list[Exception | None]:
+        """Sends the commands without waiting in between, and returns what each has raised."""
+        engine = self._engine_to_wait_for()
+        errors: list[Exception | None] = []
+        for future, request in [self._send(engine, each) for each in commands]:
+            try:
+                Deadline(self._settings.timeout, request.give_up).result(future)
+                errors.append(None)
+            except Exception as error:
+                errors.append(error)
+        return errors
 
     def _send(
         self, engine: Engine, command: Command[T], request_id: str | None = None, holds_back: bool = False

@@ -36,7 +36,7 @@ _MAX_OPERATIONS, _MAX_PUSHES = 1000, 10_000
 _PUSHES = frozenset((0x03, 0x08, 0x10, 0x11))
 _RELEASE, _UNCOUNTED, _REJECT = 1, 2, 3
 #: An opcode alone does not tell whether its operation is a query, so each new query needs a place here.
-_QUERIES = frozenset((*range(0x41, 0x54), 0x62))
+_QUERIES = frozenset((*range(0x41, 0x54), 0x62, 0x65))
 
 
 @dataclass(slots=True)

@@ -222,7 +222,7 @@ class Task(Generic[P, R]):
         self.function, self.queue, self.name = function, queue, name or _default_name(function)
         self._tasks, self._signature = tasks, _task_bodies.signature_of(function)
         self._options: dict[str, Any] = {}
-        self._remember = True
+        self._remember = False
 
     def __repr__(self) -> str:
         return f"<task {self.name} of queue {self.queue!r}>"
@@ -246,7 +246,8 @@ class Task(Generic[P, R]):
     ) -> Task[P, R]:
         """Returns a copy that enqueues with these options of `Client.push`. A `unique` key holds for this task only.
 
-        With `remember=False`, each run of a job enqueues it again.
+        `remember=True` states that each run of the calling job makes the same calls. A retry then stores nothing for an equal
+        call, and gets the first id.
         """
         key = None if unique is None else _task_bodies.unique_key(self.name, unique)
         given = {"delay": delay, "at": at, "ttl": ttl, "unique": key, "replace": replace, "group": group, "batch": batch}
@@ -267,8 +268,7 @@ class Task(Generic[P, R]):
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> Job[R]:
         """Returns when the job is stored, and creates its queue if that is missing. Raises like `body` and `Client.push`.
 
-        A running job remembers the call, so its retry stores nothing and gets the first id. Inside `once`, the job commits with
-        that transaction, and has no id.
+        A retry of the calling job enqueues again. Inside `once`, the job commits with that transaction, and has no id.
         """
         return finished(self._enqueue(self.body(*args, **kwargs), suspends=False))
 

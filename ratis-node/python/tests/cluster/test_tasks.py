@@ -173,8 +173,21 @@ class TasksTest(WithNodes):
         self.start(parallel=2)
         self.assertEqual(eventually(lambda: counts), ["3"])
 
+    def test_a_task_that_resumes_loses_no_call_that_equals_an_earlier_one(self):
+        pay, unsent = self.define("pay", lambda cents: None, queue=f"{self.label}-payments"), [500, 700, 500]
+
+        def refund():
+            while unsent:
+                pay.enqueue(unsent.pop())
+                if current_item().deliveries == 1:
+                    raise OSError("on purpose")
+
+        self.define("refund", refund).enqueue()
+        self.tasks.work(self.label, count=2, backoff=QUICKLY)
+        self.assertEqual([json.loads(each.body)["args"] for each in self.client.items(pay.queue)], [[500], [700], [500]])
+
     def test_a_retry_enqueues_only_the_calls_that_differ_or_are_not_remembered(self):
-        mail, ids = self.define("mail", lambda *words: None, queue=f"{self.label}-mail"), []
+        mail, ids = self.define("mail", lambda *words: None, queue=f"{self.label}-mail").using(remember=True), []
         report = self.define("report", lambda: None, queue=f"{self.label}-reports")
 
         async def parent():

@@ -11,17 +11,14 @@ def database(engine, variable, user):
 
 
 def backend(*queues, **options):
+    options = {"OUTBOX_DATABASES": ["*"], **options}
     return {"BACKEND": "ftqueue.django.Backend", "QUEUES": queues, "OPTIONS": options}
 
 
 DATABASES = {
     "default": database("postgresql", "POSTGRES_URL", "postgres"),
     "mysql": database("mysql", "MYSQL_URL", "root"),
-    "sqlite": {
-        "ENGINE": "django.db.backends.sqlite3",
-        "NAME": os.path.abspath("site.sqlite3"),
-        "OPTIONS": {"transaction_mode": "IMMEDIATE"},
-    },
+    "sqlite": {"ENGINE": "django.db.backends.sqlite3", "NAME": os.path.abspath("site.sqlite3")},
 }
 TASKS = {
     "default": backend("default", "urgent", KEEP_DONE=600, OUTBOX=False),

@@ -226,12 +226,18 @@ class BackendTest(WithQueues):
         self.assertRaises(NotImplementedError, task_backends["postgresql"].get_result, "1-0")
 
     def test_wrong_settings_are_named(self):
-        for options in ({"OUTBOKS": True}, {"OUTBOX": "none"}, {"KEEP_DONE": "1h"}, {"CLIENT": {"tls": 1}}, {"IMPORTS": "a"}):
+        for options in (
+            *({"OUTBOKS": True}, {"OUTBOX": "none"}, {"KEEP_DONE": "1h"}, {"CLIENT": {"tls": 1}}, {"IMPORTS": "a"}),
+            *({"OUTBOX_DATABASES": "default"}, {"OUTBOX_DATABASES": ["mysql"], "OUTBOX": True}),
+        ):
             self.assertRaisesRegex(ImproperlyConfigured, next(iter(options)), Backend, "other", {"OPTIONS": options})
         with modify_settings(INSTALLED_APPS={"remove": ["ftqueue.django"]}):
-            self.assertEqual({each.id for each in checks.run_checks()}, {"ftqueue.W001"})
+            self.assertEqual({each.id for each in checks.run_checks()}, {"ftqueue.W001", "ftqueue.E004"})
         self.assertRaisesRegex(CommandError, "not an FTQueue backend", work, "--backend", "immediate")
         self.assertRaisesRegex(CommandError, "'mail' is not in", work, "--queue", "mail")
+        only_default = {"default": {"BACKEND": "ftqueue.django.Backend"}}
+        with override_settings(TASKS=only_default, FTQUEUE_ONCE_SCHEMAS={"mysql": ["shop_*"]}):
+            self.assertRaisesRegex(CommandError, "'mysql'.*OUTBOX_DATABASES", work)
 
 
 class OutboxTest(WithQueues):

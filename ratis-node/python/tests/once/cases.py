@@ -13,6 +13,7 @@ from urllib.parse import quote_plus, urlsplit
 
 import ftqueue
 from ftqueue import testing
+from ftqueue._connection._failures import NoRelayError
 from ftqueue._connection._forms import finished
 from ftqueue._outbox import relay
 from ftqueue._outbox.sent import read_set_id
@@ -22,6 +23,7 @@ from tests import LIMIT, REPOSITORY, eventually
 SCENARIOS = REPOSITORY / "ratis-node/outbox/src/test/resources/org/ftqueue/outbox/once-scenarios.txt"
 CALL = re.compile(r"crash|(\?)?(\w+)(?::(\S*?))?\((.*?)\)")
 BOOK = "UPDATE account SET balance = balance + {}"
+PUSH_OF_X = "01000000046e756c6c000000010000000e0302046e65787400010000000178"
 PORTS = {name: urlsplit(os.environ[f"{name.upper()}_URL"][5:]).port for name in ("postgres", "mysql", "pgbouncer")}
 
 
@@ -218,7 +220,7 @@ class Cases:
 
     def let_a_deleted_job_owe_a_push(self):
         self.step_run("a job(book=5) crash")
-        self.step_owe("a own 01000000046e756c6c000000010000000e0302046e65787400010000000178")
+        self.step_owe(f"a own {PUSH_OF_X}")
         self.step_delete("a")
 
     def binary(self, digits):
@@ -256,6 +258,17 @@ class Cases:
                 self.assertIn(expected, self.error)
             else:
                 self.assertEqual(str(found[name]()), expected, f"{name}; {self.error}")
+
+    def test_a_job_with_pushes_of_an_earlier_release_ends_only_in_a_worker_that_sends_them(self):
+        self.step_run("a job(book=5) crash")
+        self.step_owe(f"a own {PUSH_OF_X}")
+        with mock.patch.dict(known._sources, clear=True):
+            self.step_run("a job(book=5)")
+        self.step_expect("error=earlier next=")
+        self.assertIsInstance(self.raised, NoRelayError)
+        self.step_run("a job(book=5)")
+        self.clean()
+        self.step_expect("done balance=5 next=x")
 
     def test_a_function_that_calls_rollback_and_commit_books_once(self):
         self.step_run("a job(call=rollback book=5 call=commit)")

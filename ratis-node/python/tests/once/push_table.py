@@ -21,9 +21,8 @@ class Cell(NamedTuple):
     first_run: str
 
     def jobs(self):
-        """Without once, the retry commits a second transaction. The job remembers only a task that is enqueued outside one."""
-        is_in_transaction = self.call != "item" and self.place not in ("hook", "before a failing hook")
-        return 2 if is_in_transaction and not self.once and self.first_run == FAILS_LATER else 1
+        """Without once, the retry commits a second transaction, and enqueues its task again."""
+        return 2 if self.call != "item" and not self.once and self.first_run == FAILS_LATER else 1
 
 
 def cells(places, calls, autocommit):

@@ -57,11 +57,14 @@ class Cluster:
         self._relay = relay
 
     def _execute(self, command):
-        call = "access" if command._machine == 3 else "read" if command.is_query else "submit"
+        call = "read" if command.is_query else "submit"
         outcome = ask(self._relay, call, command.encoded.hex())
         if "reply" in outcome:
             return command.decode(bytes.fromhex(outcome["reply"]))
         raise RejectedError(Reason[outcome["reason"]], outcome["hint"], 0, *_details.decode(bytes.fromhex(outcome["details"])))
+
+    def _errors_of(self, commands):
+        return [each.exception() for each in [pool.submit(self._execute, command) for command in commands]]
 
 
 def create(number, is_watched):

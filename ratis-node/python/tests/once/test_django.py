@@ -27,7 +27,7 @@ from ftqueue._worker._once import known
 from ftqueue.django import _once, current_item, once
 from tests import REPOSITORY
 from tests.django_tasks.settings import DATABASES, TASKS
-from tests.once.cases import BOOK, PORTS, Cases, PostgresCases, blocking
+from tests.once.cases import BOOK, PORTS, PUSH_OF_X, Cases, PostgresCases, blocking
 from tests.once.links import MYSQL, OnMySql
 from tests.once.push_table import PushTable, cells
 
@@ -182,8 +182,7 @@ class InDjango(Cases):
 
     def create_table(self):
         if "ftq_once" not in connections[self.alias].introspection.table_names():
-            for target in ("0001", "0003"):
-                call_command("migrate", "ftqueue", target, database=self.alias, verbosity=0)
+            call_command("migrate", database=self.alias, verbosity=0)
 
     def run_tasks(self, deliveries, *calls, backoff="1ms"):
         self.client.destroy(self.client.create("default"))
@@ -367,6 +366,17 @@ class MysqlclientTest(OnMySql, TestCase):
 
     def connect(self):
         return MySQLdb.connect(**MYSQL, autocommit=True)
+
+    def test_old_rows_are_deleted_with_safe_updates(self):
+        for job in "abc":
+            self.step_run(f"{job} job()")
+        self.own.finish(self.own.execute("SET sql_safe_updates = 1"))
+        self.step_run("d job() crash")
+        self.step_owe(f"d own {PUSH_OF_X}")
+        self.step_run("d job()")
+        for days in (1, 8):
+            self.step_age(days)
+        self.step_expect("done rows=0 next=x")
 
     def test_autocommit_is_off_inside(self):
         self.check_that_autocommit_is_off_inside()

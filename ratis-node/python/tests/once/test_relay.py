@@ -145,7 +145,7 @@ class RelayTest(TestCase):
             (relay.resolved(tenants), relay.is_relayed_here(own), relay.is_relayed_here(tenants)), (own, True, False)
         )
         ((label,),) = run(connect, own.checkpoint_query)
-        self.assertEqual([relay.is_running(self.client, each) for each in (label, label + "?")], [True, False])
+        self.assertEqual([relay.is_running(self.client, each) for each in (label, "ftq.outbox." + 16 * "0")], [True, False])
 
     def test_a_missing_file_is_neither_created_nor_reported_and_a_new_one_is_found(self):
         with self.assertNoLogs("ftqueue", "INFO"):

@@ -172,11 +172,11 @@ class InMemoryTest(WithTasks):
         first, second = self.echo.using(unique="k").enqueue(1), self.echo.using(unique="k", replace=True).enqueue(2)
         self.assertEqual((second.id, second.stored, second.result(wait=1)), (first.id, False, [2]))
 
-    def test_a_job_that_runs_twice_enqueues_again_only_without_remembering(self):
+    def test_a_job_that_runs_twice_enqueues_again_unless_it_remembers(self):
         @self.tasks.task
         def parent():
-            self.echo.enqueue("remembered")
-            self.echo.using(remember=False).using(group="acme").enqueue("again")
+            self.echo.using(remember=True).using(group="acme").enqueue("remembered")
+            self.echo.enqueue("again")
 
         with testing.in_memory(self.tasks, twice=True) as jobs, mock.patch.object(self.echo, "_run") as run:
             parent.enqueue()

@@ -5,7 +5,7 @@ runs it without an event loop.
 """
 
 import asyncio
-from collections.abc import Coroutine
+from collections.abc import Coroutine, Sequence
 from concurrent.futures import Future
 from typing import Any, Protocol, TypeVar
 
@@ -20,6 +20,8 @@ class BothForms(Blocking, Protocol):
 
     @property
     def _async(self) -> Awaiting: ...
+
+    def _errors_of(self, commands: Sequence[Command[Any]]) -> list[Exception | None]: ...
 
 
 def finished(work: Coroutine[Any, Any, T]) -> T:

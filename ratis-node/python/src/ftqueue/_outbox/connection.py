@@ -6,23 +6,29 @@ import threading
 import time
 import weakref
 from collections.abc import Callable, Mapping
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, nullcontext, suppress
 from pathlib import Path
 from typing import Any, TypeVar
 
 from .._connection._failures import MisuseError
-from . import tables
+from . import deadlines, tables
 from .drivers import DB_API, DURABLY, has_code, is_a, listening
 from .tables import SERVER, Outbox
 
 _TIMEOUT_SECONDS = 30
 _STANDBY = "ftq_outbox was read on a standby"
-#: True conditions that fail on a standby, by a cast or an overflow. A proxy routes each statement, so every read has one.
-ON_PRIMARY = {
-    "postgresql": f"(SELECT CAST(CASE WHEN pg_is_in_recovery() THEN '{_STANDBY}' ELSE 'true' END AS BOOLEAN))",
-    "mysql": "EXP(IF(CAST(@@global.read_only AS BINARY) IN ('0', 'OFF') AND NOT @@global.innodb_read_only, 0, 1000)) = 1",
-    "sqlite": "TRUE",
-}
+
+
+def on_primary(kind: str, is_subscribed: str = "FALSE") -> str:
+    """Returns a true condition that fails on a standby, by a cast or an overflow."""
+    if kind == "postgresql":
+        return f"(SELECT CAST(CASE WHEN pg_is_in_recovery() OR {is_subscribed} THEN '{_STANDBY}' ELSE 'true' END AS BOOLEAN))"
+    is_primary = "CAST(@@global.read_only AS BINARY) IN ('0', 'OFF') AND NOT @@global.innodb_read_only"
+    return f"EXP(IF({is_primary}, 0, 1000)) = 1" if kind == "mysql" else "TRUE"
+
+
+#: A proxy routes each statement, so every read has one.
+ON_PRIMARY = {kind: on_primary(kind) for kind in DB_API.values()}
 #: NULL unless PostgreSQL's commits wait for a standby.
 _REPLICATED = f"CASE WHEN current_setting('synchronous_standby_names') <> '' THEN {SERVER} END AS server"
 
@@ -46,7 +52,7 @@ class Connection:
         self._driver: Any = None
         self._opened = ExitStack()
         self._kind, self._file, self._inode = "", "", 0
-        self._has_standby = True
+        self._watchdog = deadlines.Watchdog()
         self._lock, self._used_at = threading.RLock(), 0.0
         #: Where it has last found the tables.
         self.found: Outbox | None = None
@@ -60,7 +66,7 @@ class Connection:
     def _connect(self) -> Outbox:
         try:
             self._driver = self._open()
-            (row,) = self._execute(f"{tables.locating(self._kind, is_new=True)}, {ON_PRIMARY[self._kind]} AS writes")[0]
+            (row,) = self._in_time(f"{tables.locating(self._kind, is_new=True)}, {ON_PRIMARY[self._kind]} AS writes")[0]
             found = Outbox.of(self._kind, list(row.values()))
             self.found = found if found.schema else None
             if not self.found:
@@ -71,6 +77,31 @@ class Connection:
             raise
 
     def _open(self) -> Any:
+        """A connection to SQLite may belong to the thread that has made it, and never hangs."""
+        if self._kind != "sqlite":
+            driver, self._opened = deadlines.within(_TIMEOUT_SECONDS, self._to_server, lambda late: late[1].close())
+            if driver:
+                return driver
+        return self._reopened(self._given(self._opened))
+
+    def _to_server(self) -> tuple[Any, ExitStack]:
+        """The driver is None if the database turns out to be SQLite."""
+        with ExitStack() as opened:
+            driver = self._given(opened)
+            if self._kind == "sqlite":
+                return None, ExitStack()
+            if self._kind == "postgresql":
+                driver.autocommit = True
+                if is_a(driver, "psycopg.Connection"):
+                    driver.prepare_threshold, driver.row_factory = None, lambda _: tuple
+            else:
+                driver.autocommit(True)
+                # REPEATABLE READ would lock gaps, and READ UNCOMMITTED would see rows that roll back.
+                send(driver, "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED")
+            return driver, opened.pop_all()
+
+    def _given(self, opened: ExitStack) -> Any:
+        """Returns the driver's connection from the source."""
         source = self._source
         if not is_a(source, "sqlalchemy.Engine"):
             driver = source()
@@ -78,7 +109,7 @@ class Connection:
             raise _no_tables()
         else:
             driver = source.pool.recreate().connect()
-        self._opened.callback(driver.close)
+        opened.callback(driver.close)
         driver = driver.connection() if is_a(driver, "sqlalchemy.Session") else driver
         driver = driver.connection if is_a(driver, "sqlalchemy.Connection") else driver
         if is_a(driver, "sqlalchemy._ConnectionFairy"):
@@ -88,17 +119,6 @@ class Connection:
         if not self._kind or hasattr(driver, "__aenter__"):
             raise MisuseError(f"a relay needs a blocking connection to PostgreSQL, MySQL, MariaDB or SQLite, not {type(driver)}")
         driver.commit()
-        if self._kind == "sqlite":
-            return self._reopened(driver)
-        if self._kind == "postgresql":
-            driver.autocommit = True
-            if is_a(driver, "psycopg.Connection"):
-                driver.prepare_threshold, driver.row_factory = None, lambda _: tuple
-            return driver
-        driver.autocommit(True)
-        # REPEATABLE READ would lock gaps, and READ UNCOMMITTED would see rows that roll back.
-        with driver.cursor() as cursor:
-            cursor.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED")
         return driver
 
     def _reopened(self, given: Any) -> Any:
@@ -123,10 +143,15 @@ class Connection:
                 self._driver = None
                 self._opened.close()
 
-    def query(self, sql: str, durably: bool = False) -> list[Columns]:
+    def release(self) -> None:
+        """Gives the connection back to a server, which has a limit on them."""
+        if self._kind != "sqlite":
+            self.close()
+
+    def query(self, sql: str, durably: bool = False, seconds: float | None = None) -> list[Columns]:
         """After a durable query, neither a crash nor the promotion of a synchronous standby can undo the commits of its rows."""
         watched = durably and self.outbox.kind == "postgresql"
-        rows = self._run(f"SELECT q.*, {_REPLICATED} FROM ({sql}) q" if watched else sql)[0]
+        rows = self._run(f"SELECT q.*, {_REPLICATED} FROM ({sql}) q" if watched else sql, seconds)[0]
         if durably and rows:
             self._flush(rows[0].get("server"))
         return rows
@@ -142,17 +167,9 @@ class Connection:
         if self.outbox.kind != "postgresql":
             return self._run(sql)[1], None
         warnings: list[str] = []
-        timeout = threading.Timer(_TIMEOUT_SECONDS, self._driver.cancel)
-        if self._has_standby:
-            # No setting of PostgreSQL ends the wait of a commit.
-            timeout.start()
-        try:
-            with listening(self._driver, warnings):
-                (row,) = self._run(f"WITH c AS ({sql} RETURNING 1) SELECT count(*) AS count, {_REPLICATED}, {DURABLY} FROM c")[0]
-        finally:
-            timeout.cancel()
-        self._has_standby = row["server"] is not None
-        if warnings and self._has_standby:
+        with listening(self._driver, warnings):
+            (row,) = self._run(f"WITH c AS ({sql} RETURNING 1) SELECT count(*) AS count, {_REPLICATED}, {DURABLY} FROM c")[0]
+        if warnings and row["server"] is not None:
             raise RuntimeError("the synchronous standby has not confirmed a commit; check pg_stat_replication on the primary")
         return row["count"], row["server"]
 
@@ -160,13 +177,17 @@ class Connection:
         """InnoDB shows a commit before it is on disk, and PostgreSQL one that its standby lacks. A later commit settles both."""
         update = f"UPDATE {self.outbox.table('ftq_outbox_identity')} SET"
         if self.outbox.kind == "mysql":
-            self._change(f"{update} flushes = flushes + 1")
+            self._change(f"{update} flushes = flushes + 1 WHERE id = 1")
         # A connection to a pooler outlasts a failover.
         elif server and not self._change(f"{update} place = place WHERE {SERVER} = '{server}'")[0]:
             raise RuntimeError("the database's server has changed, or ftq_outbox_identity was emptied")
 
-    def _run(self, sql: str) -> tuple[list[Columns], int]:
-        return self._connected(lambda _: self._execute(sql))
+    def _run(self, sql: str, seconds: float | None = None) -> tuple[list[Columns], int]:
+        return self._connected(lambda _: self._in_time(sql, seconds))
+
+    def _in_time(self, sql: str, seconds: float | None = None) -> tuple[list[Columns], int]:
+        with nullcontext() if self._kind == "sqlite" else self._watchdog.watching(self._driver, seconds or _TIMEOUT_SECONDS):
+            return self._execute(sql)
 
     def _connected(self, work: Callable[[Outbox], T]) -> T:
         until = time.monotonic() + _TIMEOUT_SECONDS
@@ -193,7 +214,7 @@ class Connection:
         except Exception as error:
             if _STANDBY in str(error) or has_code(error, 1690):
                 remedy = "give the relay connections to the primary"
-                raise NoOutboxError(f"{_STANDBY}, whose rows may have been pushed already; {remedy}") from error
+                raise NoOutboxError(f"{_STANDBY} or subscriber, whose rows may have been pushed already; {remedy}") from error
             if has_code(error, "42P01", 1146) or str(error).startswith("no such table"):
                 raise _no_tables() from error
             raise

@@ -25,6 +25,9 @@ DURABLY = (
     " WHEN 'off' THEN set_config('synchronous_commit', 'on', true) = 'on' ELSE TRUE END"
 )
 
+#: Begins a statement on rows that are named by their keys. With `sql_safe_updates`, MariaDB refuses a DELETE with FORCE INDEX.
+BY_KEY_IS_SAFE = "/*M! SET STATEMENT sql_safe_updates = 0 FOR */ "
+
 
 @lru_cache(maxsize=64)
 def _kinds(of: type) -> frozenset[str]:

@@ -1,85 +1,104 @@
-"""Keeps the relays of a second cluster away from a database, as Java's `Ownership` does. Functions that take a cluster block.
+"""A relay's right to move the rows of a database, by the rules of Java's `Ownership`.
 
-A relay needs the checkpoint's queue, and creates it only if its own cluster has chosen the label, or has a grant on exactly that
-label. A label shows who chose it: its last 6 digits are a hash of the first 10 and of the cluster's set id.
+The column `owner` has the id of one cluster and the name of the database, and a relay goes on only if both are its own.
+`may_claim` lists the cases in which it writes them itself; in any other, an operator must run `ftq outbox adopt`.
 """
 
-import hashlib
-import secrets
-import shlex
 from typing import NamedTuple
 
-from .._connection._forms import BothForms, finished
-from .._wire._codec import Reader
-from ..commands import Command
-from ..errors import Reason, RejectedError
-from .sent import read_set_id
+from . import checkpoint
+from .checkpoint import Cluster, Queue, Report, State
+from .identity import UNCLAIMED, Identity, new_label
+from .table import Table
 
-RIGHTS = "read,push,take,declare"
-
-_PREFIX, _RANDOM_DIGITS, _HASH_DIGITS = "ftq.outbox.", 10, 6
-#: In place of a set id. Java's test kit may relay any database, and owns none.
-_TEST_KIT = 0
+_TEMPORARY = "temporary-"
+#: So many always fit a label.
+_NAME_CHARACTERS = 63
 
 
-class OtherClusterError(RuntimeError):
+class OtherOwnerError(RuntimeError):
     """The database does not belong to the relay's cluster."""
 
-
-class _Rules(NamedTuple):
-    is_enabled: bool
-    #: The name and the pattern of each grant.
-    grants: list[tuple[str, str]]
-
-
-class _AccessQuery(Command[_Rules]):
-    _machine = 3
+    def __init__(self, cause: str, rows: int, remedy: str) -> None:
+        super().__init__(f"{cause}, so this relay moves no rows (waiting: {rows}); {remedy}")
+        #: Differs from that of an earlier error if the cause does, or if about twice as many rows wait.
+        self.kind = f"{cause}{rows.bit_length()}"
 
 
-def new_label(cluster: BothForms) -> str:
-    """Returns a label that this cluster has chosen."""
-    return _signed(_PREFIX + secrets.token_hex(8), _set_id(cluster) if _rules(cluster) else _TEST_KIT)
+def require(table: Table, cluster: Cluster) -> Queue:
+    """Makes sure that the outbox is this cluster's, and has a checkpoint. The table then gives rows only while that holds.
+
+    Blocks, and raises OtherOwnerError if the relay must not move the rows.
+    """
+    while True:
+        identity = table.identity.read()
+        found = _Ownership(identity, checkpoint.report(cluster, identity.label))
+        queue = found.cluster.queue
+        if identity.owner != found.claim(identity.name):
+            if not found.may_claim():
+                raise OtherOwnerError(found.description(), table.count(), found.remedy())
+            # Copies of a database that was used in a test must not share a checkpoint. Any other claim keeps it, with its grants.
+            is_new = identity.is_copied or identity.owner.startswith(_TEMPORARY)
+            table.identity.replace(identity, found.claim(identity.name), new_label() if is_new else identity.label)
+        elif not queue or queue.state is State.EMPTY or not queue.has_name:
+            name = identity.name.removesuffix(".public") or f"sqlite:{table.outbox.location or ':memory:'}"
+            in_memory = not (identity.name or table.outbox.location)
+            checkpoint.create(cluster, identity.label, name[-_NAME_CHARACTERS:], in_memory)
+        else:
+            table.is_owned = table.identity.is_still(identity)
+            return queue
 
 
-def is_left_by_test_kit(cluster: BothForms, label: str) -> bool:
-    """Tells whether this is a real cluster, and the label is that of a test kit."""
-    return label == _signed(label, _TEST_KIT) and _rules(cluster) is not None
+def _claim(cluster_id: int, database: str) -> str:
+    return f"{cluster_id:016x}" + (f" {database}" if database else "")
 
 
-def require(cluster: BothForms, label: str) -> None:
-    """Checks that a relay may create the missing queue with this label; raises OtherClusterError otherwise."""
-    rules = _rules(cluster)
-    if not rules or any(pattern == label for _, pattern in rules.grants) or label == _signed(label, _set_id(cluster)):
-        return
-    # Only an admin sees the grants of others, and an admin needs no grant on the queue.
-    names = {name for name, _ in rules.grants}
-    remedy = ["access", "grant", *names, RIGHTS] if rules.is_enabled and len(names) == 1 else ["queue", "create"]
-    raise OtherClusterError(
-        "the outbox of this database belongs to another cluster, so this relay moves no rows; check the addresses of database"
-        f" and cluster. If no other cluster uses the database any more, run: ftq {shlex.join([*remedy, label])}"
-    )
+class _Ownership(NamedTuple):
+    identity: Identity
+    cluster: Report
 
+    def claim(self, database: str) -> str:
+        """Returns what the column `owner` has while this cluster owns the outbox."""
+        return _TEMPORARY * self.cluster.is_temporary + _claim(self.cluster.id, database)
 
-def _signed(label: str, set_id: int) -> str:
-    start = label[: len(_PREFIX) + _RANDOM_DIGITS]
-    return start + hashlib.sha256(f"{start} {set_id}".encode()).hexdigest()[:_HASH_DIGITS]
+    def may_claim(self) -> bool:
+        owner = self.identity.owner
+        if not owner:
+            # An older release has relayed it. A restore pauses the checkpoint until an operator adopts it.
+            return not self.identity.is_copied and self._has_checkpoint(State.READY, State.BUSY)
+        return (
+            owner == UNCLAIMED
+            or (owner.startswith(_TEMPORARY) and not owner.startswith(self.claim("")))
+            or (self.cluster.adopts_restored and self._is_of_backup())
+        )
 
+    def _has_checkpoint(self, *states: State) -> bool:
+        return self.cluster.queue is not None and self.cluster.queue.state in states
 
-def _set_id(cluster: BothForms) -> int:
-    return finished(read_set_id(cluster, suspends=False))
+    def _is_of_backup(self) -> bool:
+        return self.identity.owner == _claim(self.cluster.restored_from, self.identity.name)
 
+    def _awaits_adoption(self) -> bool:
+        return self._is_of_backup() or (not self.identity.owner and self._has_checkpoint(State.PAUSED))
 
-def _rules(cluster: BothForms) -> _Rules | None:
-    """Returns None for Java's test kit, which has only queues."""
+    def _former_name(self) -> str | None:
+        name = self.identity.owner.partition(" ")[2] or self.identity.stored_name
+        return None if name == self.identity.name else name
 
-    def decode(reply: bytes) -> _Rules:
-        reader = Reader(reply)
-        is_enabled, grants = reader.number(1), [(reader.text(), reader.take(1), reader.text()) for _ in range(reader.number(2))]
-        return _Rules(bool(is_enabled), [(name, pattern) for name, _, pattern in grants])
+    def description(self) -> str:
+        cluster = self.identity.owner.partition(" ")[0]
+        if cluster == self.claim(""):
+            owner = "this cluster"
+        elif self._awaits_adoption():
+            owner = "the cluster from which this one was restored"
+        else:
+            owner = f"another cluster ({cluster})" if cluster else "the cluster that has relayed it before 0.11.0"
+        if (former := self._former_name()) is None:
+            return f"the outbox of this database belongs to {owner}"
+        return f"the database {self.identity.name!r} was copied or renamed: its outbox belongs to {former!r} and {owner}"
 
-    try:
-        return cluster._execute(_AccessQuery(b"\x41", decode))
-    except RejectedError as error:
-        if error.reason is not Reason.MALFORMED:
-            raise
-    return None
+    def remedy(self) -> str:
+        if self._awaits_adoption() and self._former_name() is None:
+            return "unless this is a rehearsal, run: ftq outbox adopt --restored"
+        command = "ftq outbox adopt " + ("--database URL" if self.identity.name else "--sql")
+        return f"check the addresses of database and cluster. To give the database to this cluster, run: {command}"

@@ -16,22 +16,25 @@ from concurrent.futures import Future
 from contextlib import suppress
 from typing import Any, NamedTuple
 
-from .. import commands
 from ..errors import FtqError, MissingRight, Reason, RejectedError
-from .checkpoint import Cluster, unless
+from . import checkpoint
+from .checkpoint import Cluster, State
 from .connection import NoOutboxError
 from .drivers import has_code
-from .ownership import RIGHTS, OtherClusterError
+from .identity import NoOwnerColumnError
+from .ownership import OtherOwnerError
 from .table import Table
 from .tables import Outbox
 from .transfer import End, Transfer
 
 DRAIN_SECONDS = 2.0
+POLL_SECONDS = 0.05
 
-_POLL_SECONDS, _STANDBY_SECONDS = 0.05, 5.0
-_START_SECONDS = 1.0
-#: Ages of the checkpoint: the active relay rewrites it, a standby does, and it shows no running relay any more.
-_REFRESH_SECONDS, _TAKE_OVER_SECONDS, _RUNNING_SECONDS = 60, 90, 180
+_STANDBY_SECONDS, _START_SECONDS = 5.0, 1.0
+#: A standby keeps its connection for so long after a commit of its own process, since the next may follow.
+_LINGER_SECONDS = 1.0
+#: Ages of the checkpoint at which the active relay rewrites it, and a standby does.
+_REFRESH_SECONDS, _TAKE_OVER_SECONDS = 60, 90
 
 log = logging.getLogger("ftqueue")
 _started: list["Relay"] = []
@@ -51,7 +54,10 @@ _SECOND_LOOK = Pause(0.2)
 class Relay:
     """Takes a blocking engine of SQLAlchemy, or a function that opens a new blocking connection. `label` is for the log."""
 
-    def __init__(self, connect: Any, cluster: Cluster, label: str, clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(
+        self, connect: Any, cluster: Cluster, label: str, clock: Callable[[], float] = time.monotonic, poll: float = POLL_SECONDS
+    ) -> None:
+        self._poll, self._logged = poll, ""
         self._table, self._cluster, self._label, self._clock = Table(connect), cluster, label, clock
         self._transfer = Transfer(self._table, cluster, clock)
         self._turn = threading.Lock()
@@ -131,9 +137,13 @@ class Relay:
 
     def _run(self) -> None:
         while not self._stops.is_set() and self._is_here():
+            is_woken = self._woken.is_set()
             self._woken.clear()
             pause = self.attempt()
             self._tried.set()
+            if pause.seconds > _LINGER_SECONDS and (self.failure or not (is_woken and self._woken.wait(_LINGER_SECONDS))):
+                with self._turn:
+                    self._table.release()
             # Each attempt on a database without the tables opens a connection.
             least = min(self._backoff, 1.0) if pause.ends_at_wake else pause.seconds
             if not self._stops.wait(least):
@@ -195,7 +205,7 @@ class Relay:
         return self._idle() if self._end == "done" else _SECOND_LOOK
 
     def _idle(self, least: float = 0) -> Pause:
-        return Pause(max(_POLL_SECONDS, least) if self._transfer.is_active else _STANDBY_SECONDS + random.uniform(-1, 1), True)
+        return Pause(max(self._poll, least if self._transfer.is_active else _STANDBY_SECONDS + random.uniform(-1, 1)), True)
 
     def _glance(self) -> tuple[int, int]:
         last, oldest = self._table.glance(self._transfer.movable())
@@ -204,12 +214,11 @@ class Relay:
         return last, oldest
 
     def _check(self) -> None:
-        """Learns whether another relay has taken over, and whether the checkpoint is old. That would set off an alert."""
-        queue = unless(self._cluster, commands.details(self._transfer.label), Reason.NO_SUCH_QUEUE)
-        if queue:
-            self._transfer.notice(queue.id, queue.pushed - 1)
+        """Learns whether another relay has taken over, and whether the checkpoint is old, which the cluster would report."""
+        if queue := checkpoint.report(self._cluster, self._transfer.label).queue:
+            self._transfer.notice(queue.id, queue.number)
         oldest = _REFRESH_SECONDS if self._transfer.is_active else _TAKE_OVER_SECONDS
-        self._must_refresh = not queue or not queue.ready or queue.oldest_ready.total_seconds() >= oldest
+        self._must_refresh = not queue or queue.state is State.EMPTY or queue.age_seconds >= oldest
         self._check_at = self._clock() + _STANDBY_SECONDS
 
     def _drain(self) -> None:
@@ -221,28 +230,29 @@ class Relay:
             _, oldest = self._glance()
 
     def _report(self, error: Exception) -> None:
-        if not isinstance(error, (FtqError, OtherClusterError)):
+        if not isinstance(error, (FtqError, OtherOwnerError)):
             self._table.close()
         self._lacks_tables = isinstance(error, (NoOutboxError, FileNotFoundError))
         failure, level = f"{type(error).__name__}: {error}".strip(), logging.WARNING
         line = f"the outbox relay of {self._label} cannot move rows, and keeps trying: {failure}"
         if isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
             name = error.detail.identity if isinstance(error.detail, MissingRight) else "NAME"
-            remedy = "; unless another cluster uses this database, run: ftq access grant "
-            grant = remedy + shlex.join([name, RIGHTS, label]) if (label := self._transfer.label) else ""
+            last = self._table.identity.last
+            grant = f"; run: ftq access grant {shlex.join([name, 'read,push,take,declare', last.label])}" if last else ""
             line = f"the outbox relay lacks rights on its queue, so it moves no rows: {error.hint}{grant}"
             level = logging.DEBUG if self._is_denied and not self._is_foreign else logging.ERROR
             self._is_denied, self._is_foreign, self._must_refresh = True, False, True
-        elif isinstance(error, OtherClusterError):
+        elif isinstance(error, OtherOwnerError):
             failure, line, level = str(error), f"{self._label}: {error}", logging.ERROR
             self._is_denied = self._is_foreign = self._must_refresh = True
-        elif has_code(error, "42501", 1142):
+        elif has_code(error, "42501", 1142) or isinstance(error, NoOwnerColumnError):
             self._is_denied = self._must_refresh = True
-        elif self._lacks_tables and not self._transfer.label:
+        elif self._lacks_tables and not self._table.identity.last:
             level = logging.DEBUG
-        if failure != self.failure and not self._stops.is_set():
+        kind = error.kind if isinstance(error, OtherOwnerError) else failure
+        if not (self.failure and kind == self._logged) and not self._stops.is_set():
             log.log(level, "%s", line)
-        self.failure = failure
+        self.failure, self._logged = failure, kind
 
 
 def _located(location: str) -> list[tuple[Outbox, Relay]]:
@@ -269,5 +279,10 @@ def other_owner(outbox: Outbox) -> str | None:
 
 def is_running(cluster: Cluster, label: str) -> bool:
     """Tells whether the checkpoint in this queue shows a running relay. Blocks."""
-    queue = unless(cluster, commands.details(label), Reason.NO_SUCH_QUEUE, Reason.ACCESS_DENIED)
-    return queue is not None and queue.ready > 0 and queue.oldest_ready.total_seconds() < _RUNNING_SECONDS
+    try:
+        queue = checkpoint.report(cluster, label).queue
+    except RejectedError as error:
+        if error.reason is not Reason.ACCESS_DENIED:
+            raise
+        return False
+    return queue is not None and queue.is_relayed

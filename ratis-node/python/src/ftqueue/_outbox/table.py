@@ -1,15 +1,15 @@
-"""A relay's reads and writes of the two tables."""
+"""A relay's reads and writes of `ftq_outbox`."""
 
-import logging
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from .._wire import _pushes
 from .._wire._codec import MALFORMED
 from . import readable
 from .connection import ON_PRIMARY, Columns, Connection
-from .drivers import text_of
+from .drivers import BY_KEY_IS_SAFE
+from .identity import IdentityTable
 
 #: With `_ROUND_BYTES` or one largest push, their keys still fit one command.
 _ROUND_ROWS, _ROUND_BYTES = 500, 1 << 20
@@ -21,8 +21,6 @@ _COLUMN_BYTES = 2 << 20
 _NOT_WAITING_FOR_ITS_BATCH = """CASE WHEN batch IS NULL THEN TRUE
     WHEN id >= (SELECT min(e.id) FROM {0} e WHERE e.held = TRUE AND e.batch = o.batch) THEN FALSE
     WHEN closes THEN id = (SELECT min(e.id) FROM {0} e WHERE e.held = FALSE AND e.batch = o.batch) ELSE TRUE END"""
-
-log = logging.getLogger("ftqueue")
 
 
 class Key(NamedTuple):
@@ -54,47 +52,21 @@ class Row(NamedTuple):
 class Table(Connection):
     """Methods block, and raise the errors of the driver."""
 
-    # These only save statements. Until a row without `push` is seen, the table may be one of 0.4.0, which lacks columns.
-    _is_readable = False
-    _durable_identity: Sequence[Columns] = ()
-    _deleted: Sequence[Key] = ()
+    def __init__(self, source: Any) -> None:
+        super().__init__(source)
+        self.identity = IdentityTable(self)
+        #: A condition of each select whose rows may be pushed.
+        self.is_owned = "FALSE"
+        # These only save statements. Until a row without `push` is seen, the table may be one of 0.4.0, which lacks columns.
+        self._is_readable = False
+        self._deleted: Sequence[Key] = ()
 
     def close(self) -> None:
         super().close()
         self._is_readable, self._deleted = False, ()
 
-    def identity(self, new_label: Callable[[], str]) -> tuple[str, bool]:
-        """Returns the label of the checkpoint's queue, and whether that was chosen in a database or schema of another name."""
-        if not (found := self._identities()):
-            table, place = self.outbox.table("ftq_outbox_identity"), self.outbox.place
-            label = self.outbox.literal(new_label())
-            try:
-                self.change(f"INSERT INTO {table} (id, checkpoint_queue, place) VALUES (1, {label}, {place})")
-            except Exception:
-                if not self._identities():
-                    raise
-            found = self._identities()
-        return text_of(found[0]["checkpoint_queue"]), bool(found[0]["copied"])
-
-    def replace_identity(self, old: str, new: str) -> None:
-        """Does nothing if another relay has replaced it."""
-        update = f"UPDATE {self.outbox.table('ftq_outbox_identity')} SET checkpoint_queue = {self.outbox.literal(new)}"
-        self.change(f"{update}, place = {self.outbox.place} WHERE checkpoint_queue = {self.outbox.literal(old)}")
-
-    def _identities(self) -> Sequence[Columns]:
-        outbox = self.outbox
-        sql = f"SELECT checkpoint_queue, place <> {outbox.place} AS copied FROM {outbox.table('ftq_outbox_identity')}"
-        sql += f" WHERE {ON_PRIMARY[outbox.kind]}"
-        if self.query(sql) != self._durable_identity:
-            self._durable_identity = [
-                {name: row[name] for name in ("checkpoint_queue", "copied")} for row in self.query(sql, True)
-            ]
-            if outbox.kind == "mysql" and self._durable_identity:
-                setting = self.query("SELECT @@global.innodb_flush_log_at_trx_commit AS setting")[0]["setting"]
-                if setting in (0, 2):
-                    harm = "a crash of the database can repeat jobs, and leave jobs of lost transactions"
-                    log.warning("innodb_flush_log_at_trx_commit is %d, so %s; set it to 1", setting, harm)
-        return self._durable_identity
+    def count(self) -> int:
+        return int(self.query(f"SELECT count(*) AS count FROM {self.outbox.table()}")[0]["count"])
 
     def apart_from(self, queues: Collection[str], marks: Collection[str], keys: Sequence[Key]) -> str:
         """Returns a condition for the rows that wait neither for their batch nor for one of these."""
@@ -143,17 +115,14 @@ class Table(Connection):
             lengths = ", ".join(f"COALESCE({length.format(each)}, 0)" for each in readable.LARGE)
             longest = f"COALESCE({longest}, {'max' if kind == 'sqlite' else 'GREATEST'}({lengths}))"
         sql = f"SELECT id, token, {', '.join(columns)}, {longest} AS longest FROM {self.outbox.table()} o"
-        rows = self.query(f"{sql} WHERE {condition} AND {ON_PRIMARY[kind]} ORDER BY id LIMIT {_ROUND_ROWS}", durably)
+        rows = self.query(f"{sql} WHERE {condition} AND {self.is_owned} AND {ON_PRIMARY[kind]} ORDER BY id LIMIT {_ROUND_ROWS}", durably)
         if any(row["longest"] is None for row in rows):
             self._is_readable = True
             return self._list(condition, most_bytes, durably)
         return sorted(rows, key=_key)
 
     def _bytes(self, column: str) -> str:
-        """As a text, it would lose the characters that the connection's character set lacks."""
-        if self.outbox.kind == "postgresql":
-            return column if column in ("push", "body_bytes") else f"convert_to({column}, 'UTF8')"
-        return f"CAST({column} AS {'BINARY' if self.outbox.kind == 'mysql' else 'BLOB'})"
+        return column if self.outbox.kind == "postgresql" and column in ("push", "body_bytes") else self.outbox.as_bytes(column)
 
     def held_after(self, batch: str, most: int) -> list[tuple[Key, str, str]]:
         """Returns key, batch and refusal of held rows, in the order of their batches, from after this one on."""
@@ -165,13 +134,16 @@ class Table(Connection):
     def delete(self, keys: Sequence[Key]) -> None:
         """Deletes those of the rows that still exist. The deletion is durable when this returns."""
         if keys and keys != self._deleted:
-            self.change(f"DELETE {'o ' * (self.outbox.kind == 'mysql')}FROM {self._by_key()} WHERE {_among(keys)}", durably=True)
+            delete = f"{BY_KEY_IS_SAFE}DELETE o" if self.outbox.kind == "mysql" else "DELETE"
+            self.change(f"{delete} FROM {self._by_key()} WHERE {_among(keys)}", durably=True)
             self._deleted = keys
 
-    def note(self, keys: Sequence[Key], refusal: str, hold: bool = False) -> None:
+    def note(self, refusals: Mapping[Key, str], hold: bool = False) -> None:
         """A refusal can quote the name of a group, and PostgreSQL stores no NUL in a text."""
-        text = self.outbox.literal(refusal.replace("\0", "?"))
-        self.change(f"UPDATE {self._by_key()} SET {'held = TRUE, ' * hold}refusal = {text} WHERE {_among(keys)}")
+        if refusals:
+            texts = (f"WHEN {key.id} THEN {self.outbox.literal(text.replace(chr(0), '?'))}" for key, text in refusals.items())
+            assignments = f"{'held = TRUE, ' * hold}refusal = CASE id {' '.join(texts)} END"
+            self.change(f"UPDATE {self._by_key()} SET {assignments} WHERE {_among(list(refusals))}")
 
     def _by_key(self) -> str:
         """On MySQL a scan, which the optimizer prefers for most of a table, would wait for each open transaction."""

@@ -26,6 +26,8 @@ CREATE TABLE IF NOT EXISTS ftq_outbox_identity (
     place            VARCHAR NOT NULL
 );
 
+ALTER TABLE ftq_outbox_identity ADD COLUMN IF NOT EXISTS owner VARCHAR(300);
+
 ALTER TABLE ftq_outbox
     ADD COLUMN IF NOT EXISTS body            TEXT,
     ADD COLUMN IF NOT EXISTS body_bytes      BYTEA,
@@ -79,7 +81,8 @@ CREATE TABLE IF NOT EXISTS ftq_outbox_identity (
     id               INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
     checkpoint_queue VARCHAR(255) NOT NULL,
     place            VARCHAR(255) NOT NULL,
-    flushes          BIGINT NOT NULL DEFAULT 0
+    flushes          BIGINT NOT NULL DEFAULT 0,
+    owner            VARCHAR(300)
 ) ENGINE = InnoDB CHARACTER SET utf8mb4
   /*!80017 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 """
@@ -115,7 +118,8 @@ CREATE INDEX IF NOT EXISTS ftq_outbox_batch ON ftq_outbox (held, batch, id);
 CREATE TABLE IF NOT EXISTS ftq_outbox_identity (
     id               INTEGER PRIMARY KEY CHECK (id = 1),
     checkpoint_queue TEXT NOT NULL,
-    place            TEXT NOT NULL
+    place            TEXT NOT NULL,
+    owner            VARCHAR(300)
 );
 """
 
@@ -142,6 +146,11 @@ _LOCATING = {
 def statements(kind: str) -> list[str]:
     """They can run more than once. Run them without parameters."""
     return {"postgresql": _POSTGRESQL, "mysql": _MYSQL, "sqlite": _SQLITE}[kind].split(";")[:-1]
+
+
+def adding_owner(table: str = "ftq_outbox_identity") -> str:
+    """Returns the statement that a table of 0.10.0 needs. It fails if the column exists."""
+    return f"ALTER TABLE {table} ADD COLUMN owner VARCHAR(300)"
 
 
 def locating(kind: str, is_new: bool = False, only_first_path: bool = False) -> str:
@@ -174,6 +183,19 @@ class Outbox(NamedTuple):
         if self.kind == "postgresql":
             return f"(current_database() || '.' || quote_ident({self.literal(self.schema or '')}))"
         return self.literal(self.schema or "") if self.kind == "mysql" else "''"
+
+    @property
+    def is_subscribed(self) -> str:
+        """A condition of PostgreSQL: a subscription fills the tables. Before version 14, few users may read its id."""
+        return f"""EXISTS (SELECT 1 FROM pg_subscription_rel, pg_subscription, pg_database d, pg_class c, pg_namespace n
+            WHERE subenabled AND subdbid = d.oid AND datname = current_database() AND srrelid = c.oid AND relnamespace = n.oid
+                AND relname IN ('ftq_outbox', 'ftq_outbox_identity') AND nspname = {self.literal(self.schema or "")})"""
+
+    def as_bytes(self, text: str) -> str:
+        """Returns an expression for the UTF-8 of a text, which would lose the characters that the connection's set lacks."""
+        if self.kind == "postgresql":
+            return f"convert_to({text}, 'UTF8')"
+        return f"CAST({text} AS {'BINARY' if self.kind == 'mysql' else 'BLOB'})"
 
     @property
     def checkpoint_query(self) -> str:

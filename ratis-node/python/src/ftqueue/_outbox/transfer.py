@@ -9,17 +9,17 @@ count as one group. There can be any number of held batches, so they are marked 
 """
 
 import hashlib
+import heapq
 import logging
 import math
 import re
 import uuid
 from collections.abc import Callable, Sequence
-from functools import partial
 from typing import Literal, NamedTuple
 
 from ..errors import DueTooLate, GroupFull, Reason, RejectedError
 from . import checkpoint, ownership
-from .checkpoint import Checkpoint, Cluster
+from .checkpoint import Checkpoint, Cluster, State
 from .table import Key, Row, Table
 
 #: A member that is refused for one of these keeps its place in its queue. For any other reason, it holds only its batch.
@@ -32,6 +32,10 @@ _ABOUT_A_ROW = _ABOUT_A_QUEUE | {
 #: Each is part of every query. A further group holds back its queue.
 _MOST_GROUPS = 200
 _PAGE_ROWS = 50
+#: Refused queues and groups take turns, so that new rows wait for no more than these.
+_RETRIES_OF_A_ROUND = 20
+#: Halving a round costs about two requests for each refused row, one after the other. Beyond this, it asks for all at once.
+_FEW_REFUSALS = 8
 _FIRST_PAUSE_SECONDS, _LONGEST_PAUSE_SECONDS = 0.1, 5.0
 _MALFORMED = "malformed rows"
 
@@ -60,6 +64,8 @@ class Transfer:
         self._last_batch, self._held_due_at = "", -math.inf
         self._groups: dict[str, Refusal] = {}
         self._queues: dict[str, Refusal] = {}
+        #: The refusals that the table lacks, by whether they hold a batch.
+        self._unwritten: dict[bool, dict[Key, str]] = {False: {}, True: {}}
         #: Of the checkpoint's queue.
         self.label = ""
         self.is_active = False
@@ -88,17 +94,9 @@ class Transfer:
 
     def begin(self, probes: bool = False) -> None:
         """Reads the checkpoint. With `probes`, even a standby rewrites it to find the cause of a refusal."""
-        new_label = partial(ownership.new_label, self._cluster)
-        self.label, copied = self._table.identity(new_label)
-        if copied:
-            # Two tables with one checkpoint would overwrite each other's lists. A renamed one may have rows that are listed.
-            self._table.delete(checkpoint.rows_in(self._cluster, self.label))
-            line = "the outbox was copied or renamed, and gets a new checkpoint; destroy queue '%s' if the original is gone"
-            log.warning(line, self.label)
-        if copied or ownership.is_left_by_test_kit(self._cluster, self.label):
-            self._table.replace_identity(self.label, new_label())
-            self.label, _ = self._table.identity(new_label)
-        self._checkpoint, self._probes, self.caught_up = checkpoint.read(self._cluster, self.label), probes, True
+        queue = ownership.require(self._table, self._cluster)
+        self.label, self._unwritten = queue.label, {False: {}, True: {}}
+        self._checkpoint, self._probes, self.caught_up = checkpoint.read(self._cluster, queue), probes, True
         self.notice(self._checkpoint.queue_id, self._checkpoint.number)
         self._table.delete(self._checkpoint.rows)
 
@@ -116,7 +114,8 @@ class Transfer:
             if error.reason is not Reason.LEASE_LOST:
                 raise
         self.is_active = False
-        if checkpoint.read(self._cluster, self.label)[:2] == self._checkpoint[:2]:
+        queue = checkpoint.report(self._cluster, self.label).queue
+        if queue and queue.state is State.READY and (queue.id, queue.number) == self._checkpoint[:2]:
             self._checkpoint.renew(self._cluster)
         return "overtaken"
 
@@ -129,9 +128,9 @@ class Transfer:
         # The rows of waiting groups are the oldest, and would otherwise fill every round.
         for group, key in self._due(self._groups) if self.caught_up else ():
             rows = [row for row in self._table.find(key) if not row.held and self._awaited(row) == group]
-            if not any(row.queue in self._queues and self._queues[row.queue].key.id < key.id for row in rows) and self._move(
-                rows
-            ):
+            if any(row.queue in self._queues and self._queues[row.queue].key.id < key.id for row in rows):
+                self._groups[group] = self._groups[group]._replace(due_at=self._clock() + self._groups[group].pause)
+            elif self._move(rows):
                 self._groups.pop(group, None)
                 # Its further rows may be older than the one for which the queue waits. The next round finds that one again.
                 for row in rows:
@@ -143,8 +142,8 @@ class Transfer:
         for row in rows:
             by_group.setdefault(self._awaited(row), []).append(row)
         for name in filter(None, by_group):
-            self._table.note([row.key for row in by_group[name]], _mark(name))
-        self._move(by_group.get(None, []))
+            self._table.note({row.key: _mark(name) for row in by_group[name]})
+        self._move_round(by_group.get(None, []))
         if released:
             self._held_due_at = -math.inf
         elif self._held_in_round:
@@ -152,7 +151,8 @@ class Transfer:
         return bool(released or rows)
 
     def _due(self, refusals: dict[str, Refusal]) -> list[tuple[str, Key]]:
-        return [(name, each.key) for name, each in refusals.items() if self._clock() >= each.due_at]
+        first = heapq.nsmallest(_RETRIES_OF_A_ROUND, refusals.items(), key=lambda each: each[1].due_at)
+        return [(name, each.key) for name, each in first if self._clock() >= each.due_at]
 
     def _due_page(self) -> list[tuple[Key, str, str]]:
         if self._clock() < self._held_due_at:
@@ -171,26 +171,63 @@ class Transfer:
         name = _group(row, bool(row.fault) or (first is not None and first.key == row.key))
         return name if name in self._groups else None
 
+    def _move_round(self, rows: Sequence[Row]) -> None:
+        if not (refusal := self._refusal_of(rows)):
+            return
+        heads = {row.queue: row for row in reversed(rows)}
+        of_batches = {row.batch: row for row in reversed(rows)}
+        firsts = [row for row in rows if not row.fault and row is (of_batches[row.batch] if row.batch else heads[row.queue])]
+        if len(firsts) <= _FEW_REFUSALS:
+            self._split(rows, refusal)
+            return
+        self._probe()
+        for row, answer in zip(firsts, self._checkpoint.refusals_of(self._cluster, [row.command for row in firsts]), strict=True):
+            # A queue or group must wait for its oldest row.
+            if answer and answer.reason in _ABOUT_A_ROW and (row is heads[row.queue] or _holds_its_batch(row, answer)):
+                self._report(row, answer)
+        self._write_refusals()
+        self._move(self._without_waiting(rows))
+
     def _move(self, rows: Sequence[Row]) -> bool:
         """Returns whether the rows were accepted at once. Otherwise it halves them until it has found those that are refused."""
+        if refusal := self._refusal_of(rows):
+            self._split(rows, refusal)
+        return not refusal
+
+    def _refusal_of(self, rows: Sequence[Row]) -> RejectedError | None:
+        """Pushes the rows, or returns a refusal that can be about one of them."""
         try:
             if rows:
                 self._push(rows)
-            return True
         except RejectedError as error:
             if error.reason not in _ABOUT_A_ROW:
                 raise
-            refusal = error
+            return error
+        return None
+
+    def _split(self, rows: Sequence[Row], refusal: RejectedError) -> None:
         if len(rows) > 1:
             self._move(rows[: len(rows) // 2])
-            rest = [row for row in rows[len(rows) // 2 :] if row.is_about_its_batch or row.queue not in self._queues]
-            self._move([row for row in rest if not self._awaited(row) and row.batch not in self._held_in_round])
-            return False
-        if (self.is_active or self._probes) and not (rows[0].held or rows[0].queue in self._queues or self._awaited(rows[0])):
-            # If the checkpoint alone is refused too, the row is not the cause.
-            self._push([])
+            self._move(self._without_waiting(rows[len(rows) // 2 :]))
+            return
+        if not (rows[0].held or rows[0].queue in self._queues or self._awaited(rows[0])):
+            self._probe()
         self._report(rows[0], refusal)
-        return False
+        self._write_refusals()
+
+    def _probe(self) -> None:
+        """If the checkpoint alone is refused too, no row is the cause."""
+        if self.is_active or self._probes:
+            self._push([])
+
+    def _without_waiting(self, rows: Sequence[Row]) -> list[Row]:
+        rest = [row for row in rows if row.is_about_its_batch or row.queue not in self._queues]
+        return [row for row in rest if not self._awaited(row) and row.batch not in self._held_in_round]
+
+    def _write_refusals(self) -> None:
+        for holds, refusals in self._unwritten.items():
+            self._table.note(refusals, holds)
+            refusals.clear()
 
     def _push(self, rows: Sequence[Row]) -> None:
         for row in rows:
@@ -202,9 +239,10 @@ class Transfer:
         self._table.delete(self._checkpoint.rows)
 
     def _report(self, row: Row, refusal: RejectedError) -> None:
+        """Notes what waits for this row. `_write_refusals` must follow."""
         hint = re.sub(r"^operation \d+ of \d+: ", "", refusal.hint)
-        if row.batch and (row.held or row.is_about_its_batch or refusal.reason not in _ABOUT_A_QUEUE):
-            self._table.note([row.key], hint, hold=True)
+        if _holds_its_batch(row, refusal):
+            self._unwritten[True][row.key] = hint
             self._held_in_round.add(row.batch)
             if not row.held:
                 _warn(row, f"later rows for batch '{row.batch}'", hint)
@@ -216,7 +254,7 @@ class Transfer:
             if row.queue in self._queues and self._queues[row.queue].key == row.key:
                 del self._queues[row.queue]
             if name in waiting and waiting[name].key != row.key:
-                self._table.note([row.key], _mark(name))
+                self._unwritten[False][row.key] = _mark(name)
                 return
             others = ("only other " if name.startswith(_MALFORMED) else "later rows for ") + name
         else:
@@ -228,7 +266,11 @@ class Transfer:
         if not before or before.key != row.key:
             _warn(row, others, hint)
         if not before or before[:2] != (row.key, hint):
-            self._table.note([row.key], hint)
+            self._unwritten[False][row.key] = hint
+
+
+def _holds_its_batch(row: Row, refusal: RejectedError) -> bool:
+    return bool(row.batch) and (row.held or row.is_about_its_batch or refusal.reason not in _ABOUT_A_QUEUE)
 
 
 def _group(row: Row, malformed: bool) -> str:

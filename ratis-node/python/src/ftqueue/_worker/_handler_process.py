@@ -20,7 +20,6 @@ from . import _deaths, _presence, _spans
 from ._calls import call
 from ._handlers import stop_signals
 from ._messages import CANCELLABLE, Message, Reply
-from ._once import known
 from ._once.relays import Relays
 from ._pipes import EXIT, REPORTED, Answer, BlockingPipe, IsRelayed, Question, Report, Response, Started
 from ._run import run_of
@@ -73,9 +72,12 @@ class HandlerProcess:
         with stop_signals(lambda: None), self._worker.socket, self._side_pipe.socket:
             with ExitStack() as hooks, suppress(EOFError, ConnectionError):
                 # The worker relays for the databases that the program has named so far.
-                of_worker = {each.label for each in known.given()}
+                databases = self._options.application.databases
+                of_worker = {each.label for each in databases()}
                 failure = self._start(hooks)
-                own = Relays(lambda: [each for each in known.given() if each.label not in of_worker], self._options.cluster)
+                own = Relays(
+                    lambda: [each for each in databases() if each.label not in of_worker], self._options.cluster, watches=False
+                )
                 hooks.callback(hooks.enter_context(own).finish)
                 self._worker.send(Started(failure))
                 for message in iter(self._worker.receive, EXIT):

@@ -12,7 +12,7 @@ from . import _clock
 from ._insisting import insist
 
 #: The newest level that this library knows.
-NEEDED_LEVEL = 9
+NEEDED_LEVEL = 10
 
 _POLL_SECONDS = 1
 #: A linearizable read that needs no right, and works at every level.

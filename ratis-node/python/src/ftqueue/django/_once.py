@@ -22,6 +22,7 @@ from .._worker._work_item import WorkItem, handled
 from ..commands import Duration
 from ._commit_hooks import only_enqueues
 from ._current_item import stand_in
+from ._options import Options
 
 
 def once(
@@ -63,10 +64,10 @@ def _follow_search_path(execute: Callable[..., object], sql: object, *rest: obje
     return execute(sql, *rest)
 
 
-def databases(uses: Callable[[str], bool] = lambda alias: True) -> list[Source]:
-    """Returns all for which a worker relays."""
-    supported = [each for each in list(connections) if connections[each].vendor in ("postgresql", "mysql", "sqlite")]
-    return [*(_source(alias) for alias in supported if uses(alias)), *known.given()]
+def databases(backend: Options) -> list[Source]:
+    """Returns all for which a worker of the backend relays now."""
+    supported = [each for each in backend.databases if connections[each].vendor in ("postgresql", "mysql", "sqlite")]
+    return [*(_source(alias, backend.poll) for alias in supported), *known.given()]
 
 
 def wake_relay(alias: str) -> None:
@@ -79,9 +80,9 @@ def _label(alias: str) -> str:
 
 
 @cache
-def _source(alias: str) -> Source:
+def _source(alias: str, poll: float) -> Source:
     source = Function(partial(connect, alias), _label(alias))
-    source.schemas = named_schemas().get(alias, frozenset())
+    source.schemas, source.poll = named_schemas().get(alias, frozenset()), poll
     return source
 
 
@@ -107,11 +108,13 @@ def named_schemas() -> dict[str, frozenset[str]]:
 
 
 class _Django(Database):
-    remedy = "see the error of the relay in the worker's log; if the alias is added at run time, run 'ftq outbox relay' for it"
-
     def __init__(self, connection: Any, item: WorkItem | None) -> None:
         super().__init__(connection, dialects.named(connection.vendor))
         self.item = item
+        self.remedy = (
+            f"add {connection.alias!r} to OUTBOX_DATABASES in the backend's OPTIONS; if it is there, see the error of the relay"
+            " in the worker's log"
+        )
         #: The function has returned, so only commit hooks can still enqueue.
         self.has_run = False
         #: The other connections of this thread.
@@ -169,6 +172,7 @@ class _Django(Database):
 
 
 def _connected(connection: Any, **details: object) -> None:
+    relays.start_new()
     if (database := _running.get()) and not database.has_run:
         database.watch(connection)
 

@@ -23,44 +23,70 @@ def is_supported(connection: Any) -> bool:
     return connection.vendor in ("postgresql", "mysql", "sqlite")
 
 
-def connection_for(backend: Options, in_job: bool) -> Any:
-    """Returns the connection that gets the row of a task, or None if the task is pushed without one."""
+def connection_in_transaction(backend: Options) -> Any:
+    """Returns the connection whose open transaction gets the row of a task, or None if no named database has one."""
     if backend.outbox is False:
         return None
-    own = backend.outbox or DEFAULT_DB_ALIAS
-    candidates = [each for each in connections.all(initialized_only=True) if _is_in_transaction(each, own)]
-    if not candidates:
-        if in_job or backend.outbox:
-            return None if in_job else connections[own]
-        # The data of a hook has committed, so its task must outlast an outage. A job that fails there is retried.
-        hooked = _connection_of_hook()
-        return hooked if hooked and is_supported(hooked) and backend.uses(hooked.alias) else None
-    connection = min(candidates, key=lambda each: (_is_in_test_case(each), each.alias != own))
-    if not is_supported(connection) or not backend.uses(connection.alias):
+    own = backend.own_database
+    opened = [each for each in connections.all(initialized_only=True) if _is_in_transaction(each, own or DEFAULT_DB_ALIAS)]
+    if not (named := [each for each in opened if backend.names(each.alias)]):
+        if opened and backend.must_name_databases:
+            raise ImproperlyConfigured(
+                f"the task cannot commit with the transaction of database {opened[0].alias!r}, which is not named to the backend;"
+                f" list the aliases whose transactions get tasks as 'OUTBOX_DATABASES' in {backend.where}, and leave replicas out"
+            )
+        return None
+    connection = min(named, key=lambda each: (_is_in_test_case(each), each.alias != own))
+    if not is_supported(connection):
         raise ImproperlyConfigured(
-            f"the task cannot commit with the transaction of database {connection.alias!r}, which has no outbox for this"
-            f" backend; enqueue it after the commit, or set 'OUTBOX': False in {backend.where}"
+            f"the task cannot commit with the transaction of database {connection.alias!r}, which can have no outbox; enqueue it"
+            f" after the commit, or set 'OUTBOX': False in {backend.where}"
         )
     return connection
+
+
+def connection_outside_transaction(backend: Options) -> Any:
+    """Returns the connection on which the row of a task commits by itself, or None for a direct push. Not for a job."""
+    if backend.outbox is not None:
+        return connections[backend.outbox] if backend.outbox else None
+    # The data of a hook has committed, so its task must outlast an outage.
+    if not (hooked := _connection_of_hook()):
+        return None
+    return _if_supported(hooked.alias if backend.names(hooked.alias) else backend.own_database)
+
+
+def connection_after_commit(backend: Options) -> Any:
+    """As `connection_outside_transaction`, for a task that has waited for the commit of a database that is not named."""
+    return None if backend.outbox is False else _if_supported(backend.own_database)
+
+
+def _if_supported(alias: str | None) -> Any:
+    return connections[alias] if alias and is_supported(connections[alias]) else None
 
 
 def insert(connection: Any, push: Command[Any]) -> None:
     """Joins the connection's transaction, if it has one."""
     with connection.cursor() as cursor:
-        sql, parameters = rows.insert(_outbox_of(connection, cursor), push)
+        if not (outbox := located(connection, cursor)):
+            raise _no_table(connection)
+        sql, parameters = rows.insert(outbox, push)
         try:
             cursor.execute(with_marks(sql, "format"), parameters)
         except DatabaseError as error:
-            if not has_code(error, "42P01", 1146, "no such table: main.ftq_outbox"):
+            if not is_missing(error):
                 raise
             raise _no_table(connection) from error
 
 
+def is_missing(error: DatabaseError) -> bool:
+    return has_code(error, "42P01", 1146, "no such table: main.ftq_outbox")
+
+
 def _no_table(connection: Any) -> ImproperlyConfigured:
     return ImproperlyConfigured(
-        f"a new connection to database {connection.alias!r} finds no table ftq_outbox, so the task cannot be stored; add"
-        f" 'ftqueue.django' to INSTALLED_APPS (with tenants, to SHARED_APPS), and run: manage.py migrate --database"
-        f" {connection.alias}"
+        f"a new connection to database {connection.alias!r} finds no table ftq_outbox, so the task cannot be stored. Check that"
+        " INSTALLED_APPS (with tenants, SHARED_APPS) has 'ftqueue.django', and that allow_migrate of your routers allows the app"
+        f" label 'ftqueue' there. Then run: manage.py migrate --database {connection.alias}"
     )
 
 
@@ -84,15 +110,18 @@ def _is_in_test_case(connection: Any) -> bool:
     return bool(connection.atomic_blocks and connection.atomic_blocks[-1]._from_testcase)
 
 
-def _outbox_of(connection: Any, cursor: Any) -> tables.Outbox:
-    """Returns the same outbox for all tenants. On SQLite, a read before the INSERT would end its wait for the write lock."""
+def located(connection: Any, cursor: Any) -> tables.Outbox | None:
+    """Returns the same outbox for all tenants, or None if PostgreSQL has none.
+
+    On SQLite, a read before the INSERT would end its wait for the write lock.
+    """
     kind, database = connection.vendor, connection.settings_dict
     if kind != "postgresql":
         return tables.Outbox(kind, schema=database["NAME"] if kind == "mysql" else "main")
     key = (connection.alias, *(str(database[part]) for part in ("HOST", "PORT", "NAME")))
     if key not in _located:
         if not (found := _as_a_relay_finds(connection.alias, cursor)).schema:
-            raise _no_table(connection)
+            return None
         _located[key] = found
     return _located[key]
 

@@ -19,7 +19,7 @@ class _TaskWithOptions(Task):
     unique: str | None = None
     #: Pairs, so that the task stays hashable.
     attributes: tuple[tuple[str, str], ...] = ()
-    remember: bool = True
+    remember: bool = False
 
 
 def using(
@@ -32,7 +32,7 @@ def using(
 ) -> Task:
     """Returns a copy of the task with these options of `Client.push`, which `Task.using` lacks. Other backends ignore them.
 
-    With `remember=False`, each run of a job enqueues it again.
+    `remember=True` states that each run of the calling job makes the same calls, so that a retry skips an equal one.
     """
     if not isinstance(task, _TaskWithOptions):
         task = _TaskWithOptions(**{field.name: getattr(task, field.name) for field in fields(Task)})
@@ -43,7 +43,7 @@ def using(
 
 
 def is_remembered(task: Task) -> bool:
-    return not isinstance(task, _TaskWithOptions) or task.remember
+    return isinstance(task, _TaskWithOptions) and task.remember
 
 
 def push_options(task: Task, run_after: datetime | None) -> dict[str, Any]:

@@ -21,7 +21,7 @@ from .._output import commands_of
 from .._presence import warn_once
 from .._run import Run, inside_once
 from .._sqlalchemy_writes import requiring_flush, warning_of_others, watch
-from . import dialects, drivers, outcome, stored
+from . import dialects, drivers, outcome, relays, stored
 from .cleanup import Cleanup
 from .database import Database, resolved
 from .guard import guarded
@@ -156,7 +156,10 @@ class _Call:
                     # The first run has committed the rows of the listeners that fire again.
                     pushes.is_repeat = not await row.insert()
                     pushes.place = row.place
-                    return await (self._later_run(run, row) if pushes.is_repeat else self._first_run(run, database, row, pushes))
+                    if not pushes.is_repeat:
+                        return await self._first_run(run, database, row, pushes)
+                    await relays.require_sweep(run, database)
+                    return await self._later_run(run, row)
             except Exception as error:
                 if self._row_lost:
                     await row.mark_incomplete()

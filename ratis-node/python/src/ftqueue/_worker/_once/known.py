@@ -3,8 +3,11 @@
 import inspect
 import weakref
 from collections.abc import Callable, Iterable
+from datetime import timedelta
 from typing import Any
 
+from ..._outbox import relay
+from ...commands import Duration
 from . import drivers, sources
 from .sources import Source
 
@@ -29,14 +32,14 @@ def note(connection: Any) -> sources.Engine | None:
     return source if isinstance(source, sources.Engine) else None
 
 
-def add_once_database(database: Any, schemas: Iterable[str] = ()) -> None:
+def add_once_database(database: Any, schemas: Iterable[str] = (), *, poll: Duration = relay.POLL_SECONDS) -> None:
     """Names a database for which this program's workers relay the outbox, so that `once` can push there.
 
     Call it before they start, with a blocking engine of SQLAlchemy or a function that opens a blocking connection. It does not
     connect. `schemas` are further schemas, or databases of MySQL, in whose `ftq_once` workers before 0.10.0 may have left pushes;
-    `*` stands for any text.
+    `*` stands for any text. `poll` is the time between two looks of the active relay, at most 30 s.
     """
-    patterns = patterns_of("schemas", schemas)
+    patterns, seconds = patterns_of("schemas", schemas), poll_seconds("poll", poll)
     if drivers.is_engine(database) and (engine := note(database)):
         engine.held = database
         source: Source = engine
@@ -48,6 +51,14 @@ def add_once_database(database: Any, schemas: Iterable[str] = ()) -> None:
             f" connection, not this {type(database).__name__}"
         )
     source.schemas |= patterns
+    source.poll = seconds
+
+
+def poll_seconds(what: str, poll: object) -> float:
+    seconds = poll.total_seconds() if isinstance(poll, timedelta) else poll
+    if isinstance(seconds, bool) or not isinstance(seconds, int | float) or not 0.001 <= seconds <= 30:
+        raise ValueError(f"{what} must be 0.001 to 30 seconds")
+    return seconds
 
 
 def patterns_of(what: str, names: object) -> frozenset[str]:

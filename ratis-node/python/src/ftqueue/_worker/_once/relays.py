@@ -11,10 +11,11 @@ from functools import partial
 from typing import Any, NamedTuple, TypeVar
 from weakref import WeakKeyDictionary
 
-from ..._connection._failures import NoRelayError
+from ..._connection._failures import NoRelayError, describe
 from ..._outbox import relay, tables
 from ..._outbox.drivers import text_of
 from ..._outbox.tables import Outbox
+from .._presence import warn_once
 from .._run import Cluster, Run
 from . import stored
 from .database import Database
@@ -25,7 +26,10 @@ T = TypeVar("T")
 
 #: A call trusts an earlier one's answer to "does a relay serve this database?" for so long.
 _SERVED_SECONDS = 10
-_POLL_SECONDS, _PATIENT_SECONDS, _SWEEP_SECONDS = 0.01, 5.0, 60.0
+_POLL_SECONDS, _PATIENT_SECONDS, _LISTING_SECONDS, _SWEEP_SECONDS = 0.01, 5.0, 5.0, 60.0
+_CREATE_TABLES = (
+    "create it with 'ftq outbox create-tables', ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
+)
 
 #: Those of this process that are entered.
 _running: list["Relays"] = []
@@ -41,10 +45,10 @@ class Wake(NamedTuple):
 
 
 class Relays:
-    """Has no thread until it knows a database. Thread-safe."""
+    """Unless it `watches` the listing for new databases, it has no thread until it knows one. Thread-safe."""
 
-    def __init__(self, listing: Listing, cluster: Cluster | None) -> None:
-        self._listing, self._cluster = listing, cluster
+    def __init__(self, listing: Listing, cluster: Cluster | None, watches: bool = True) -> None:
+        self._listing, self._cluster, self._watches = listing, cluster, watches
         self._relays: dict[Source, relay.Relay] = {}
         self._sweeps: dict[Source, Future[None]] = {}
         self._lock, self._ends = threading.Lock(), threading.Event()
@@ -53,6 +57,8 @@ class Relays:
     def __enter__(self) -> "Relays":
         _running.append(self)
         self.start_new()
+        if self._watches and self._cluster:
+            in_thread("ftqueue-databases", self._watch)
         return self
 
     def __exit__(self, *error: object) -> None:
@@ -66,7 +72,7 @@ class Relays:
         with self._lock:
             for source in self._listing() if not self._ends.is_set() else ():
                 if self._cluster and source not in self._relays and (opener := source.opener()):
-                    self._relays[source] = relay.Relay(opener, self._cluster, source.label)
+                    self._relays[source] = relay.Relay(opener, self._cluster, source.label, poll=source.poll)
                     self._relays[source].start()
                     self._sweeps[source] = in_thread("ftqueue-sweep", partial(self._sweep, source))
 
@@ -78,7 +84,10 @@ class Relays:
             if is_last:
                 return
             is_last = self._ends.wait(_SWEEP_SECONDS)
-            self.start_new()
+
+    def _watch(self) -> None:
+        while not self._ends.wait(_LISTING_SECONDS):
+            start_new()
 
     async def move_rows(self) -> bool:
         """Waits for a bounded time until the committed rows are jobs. Returns False if there is no relay."""
@@ -129,6 +138,15 @@ def in_thread(name: str, work: Callable[[], Any]) -> Future[Any]:
     return ended
 
 
+def start_new() -> None:
+    """Starts the relays of databases that the program has added. Does not block."""
+    for running in _running.copy():
+        try:
+            running.start_new()
+        except Exception as error:
+            warn_once(f"the worker cannot list its databases, so it relays no new one: {describe(error)}")
+
+
 def wake(run: Run | None, target: Outbox | str) -> None:
     """Is called after a commit with rows. Does not block."""
     for running in _running.copy():
@@ -160,31 +178,56 @@ async def _blocking(suspends: bool, call: Callable[..., T], *arguments: Any) -> 
     return await asyncio.to_thread(call, *arguments) if suspends else call(*arguments)
 
 
+async def _find(database: Database) -> Outbox:
+    kind = database.dialect.kind
+    return Outbox.of(kind, (await database.execute(tables.locating(kind))).rows[0])
+
+
+async def _of_worker(run: Run, found: Outbox, patiently: bool, suspends: bool) -> tuple[Outbox, bool]:
+    """As `relayed`, but a handler process also asks its worker."""
+    outbox, is_served = await _blocking(suspends, relayed, found, patiently)
+    if not is_served and run.relayed_by_worker:
+        return await _blocking(suspends, run.relayed_by_worker, found, patiently)
+    return outbox, is_served
+
+
+async def _no_relay(database: Database, outbox: Outbox, problem: str) -> NoRelayError:
+    remedy = await _blocking(database.is_async, relay.other_owner, outbox) or database.remedy
+    return NoRelayError(f"{problem}; {remedy}")
+
+
+async def require_sweep(run: Run, database: Database) -> None:
+    """Is called inside a transaction. Raises NoRelayError if the job has stored pushes that this worker would never send.
+
+    Another relay does not count, since `ftq outbox relay` sends none.
+    """
+    if not run.cluster or not await stored.has_unsent(database, run.item.idempotency_key):
+        return
+    outbox = found = await _find(database)
+    for patiently in (False, True):
+        outbox, is_served = await _of_worker(run, found, patiently, database.is_async)
+        if is_served:
+            return
+    problem = "an earlier release has left pushes of this job in ftq_once, and this worker is no relay of that database"
+    if not outbox.schema:
+        raise NoRelayError(f"{problem}, which lacks the table ftq_outbox; {_CREATE_TABLES}")
+    raise await _no_relay(database, outbox, problem)
+
+
 async def outbox_of(run: Run, database: Database, place: object) -> Outbox:
     """Is called inside a transaction. Raises NoRelayError unless a relay is known to serve its database."""
     assert run.cluster
-    served, kind = _served.setdefault(run.cluster, {}), database.dialect.kind
-
-    async def find() -> Outbox:
-        return Outbox.of(kind, (await database.execute(tables.locating(kind))).rows[0])
-
-    place = place or await find()
+    served, place = _served.setdefault(run.cluster, {}), place or await _find(database)
     if (known := served.get(place)) and time.monotonic() < known[1]:
         return known[0]
-    found = place if isinstance(place, Outbox) else await find()
+    found = place if isinstance(place, Outbox) else await _find(database)
     for patiently in (False, True):
-        outbox, is_served = await _blocking(database.is_async, relayed, found, patiently)
-        if not is_served and run.relayed_by_worker:
-            outbox, is_served = await _blocking(database.is_async, run.relayed_by_worker, found, patiently)
+        outbox, is_served = await _of_worker(run, found, patiently, database.is_async)
         for (label,) in (await database.execute(outbox.checkpoint_query)).rows if outbox.schema and not is_served else ():
             is_served = await _blocking(database.is_async, relay.is_running, run.cluster, text_of(label))
         if is_served:
             served[place] = outbox, time.monotonic() + _SERVED_SECONDS
             return outbox
     if not outbox.schema:
-        raise NoRelayError(
-            "the database lacks the table ftq_outbox, which a push in once needs; create it with 'ftq outbox create-tables',"
-            " ftqueue.create_once_table(connection), or Django's 'manage.py migrate'"
-        )
-    remedy = await _blocking(database.is_async, relay.other_owner, outbox) or database.remedy
-    raise NoRelayError(f"no relay is known to serve the outbox of this database, so once cannot push; {remedy}")
+        raise NoRelayError(f"the database lacks the table ftq_outbox, which a push in once needs; {_CREATE_TABLES}")
+    raise await _no_relay(database, outbox, "no relay is known to serve the outbox of this database, so once cannot push")

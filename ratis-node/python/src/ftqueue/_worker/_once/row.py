@@ -6,7 +6,7 @@ from contextlib import contextmanager, suppress
 from typing import Any, NamedTuple
 
 from ..._connection._failures import describe
-from ..._outbox.drivers import quoted, text_of
+from ..._outbox.drivers import BY_KEY_IS_SAFE, quoted, text_of
 from ...errors import WorkerFaultError
 from .._presence import warn_once
 from .._search_path import Switches
@@ -231,5 +231,5 @@ async def change_rows(database: Database, changes: Sequence[Change], due_from: i
                 rows = alike[at : at + _CHANGED_AT_ONCE]
                 if dialect.skip_locked:
                     rows = (await execute(f"SELECT job_key, name FROM {dialect.by_key}", rows, dialect.skip_locked)).rows
-                changed += (await execute(statement, rows)).changed if rows else 0
+                changed += (await execute(BY_KEY_IS_SAFE * (dialect is MYSQL) + statement, rows)).changed if rows else 0
     return changed

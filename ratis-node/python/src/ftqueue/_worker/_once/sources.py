@@ -7,12 +7,16 @@ from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from typing import Any
 
+from ..._outbox import relay
+
 
 class Source:
     """`label` is for the log, and has no secret."""
 
     #: The patterns of further schemas.
     schemas: frozenset[str] = frozenset()
+    #: Seconds between two looks of its active relay.
+    poll = relay.POLL_SECONDS
 
     def __init__(self, label: str, opener: Callable[[], Any]) -> None:
         self.label = label

@@ -114,6 +114,12 @@ class _Head(NamedTuple):
         return report.forgotten_millis < max(1, self.taken_millis, self.check_at - UNCONFIRMED - _MARGIN_MILLIS)
 
 
+async def has_unsent(database: Database, job_key: str) -> bool:
+    """Tells whether the job has a row that waits for the sweep."""
+    sql = f"SELECT 1 FROM ftq_once WHERE job_key = ? AND check_at_ms BETWEEN {UNCONFIRMED} AND {_UNDECIDED - 1} LIMIT 1"
+    return bool((await database.execute(sql, job_key)).rows)
+
+
 def sweep_source(cluster: Cluster, source: Source, goes_on: Callable[[], bool]) -> None:
     """Blocks, and logs failures. It does not connect if the cluster has seen no `once`."""
 

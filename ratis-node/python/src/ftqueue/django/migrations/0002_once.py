@@ -1,21 +1,15 @@
-"""Creates the table of `once` on PostgreSQL, MySQL, MariaDB and SQLite."""
-
-from typing import Any
+"""Creates all tables in the current schema, also if `pre_migrate` has found those of another. It updates an old outbox."""
 
 from django.db import migrations
 
-from ftqueue._worker._once import dialects, schema
-
-
-def create(apps: object, editor: Any) -> None:
-    if editor.connection.vendor in ("postgresql", "mysql", "sqlite"):
-        for statement in schema.statements(dialects.named(editor.connection.vendor)):
-            editor.execute(statement, params=None)
+from ftqueue.django import _tables
 
 
 class Migration(migrations.Migration):
-    """Its reverse leaves the table, since jobs would repeat their effects without its rows."""
+    """Its reverse leaves the tables, since they may have jobs, and jobs would repeat their effects."""
 
     dependencies = (("ftqueue", "0001_outbox"),)
     # MySQL cannot create a table in a transaction.
-    operations = (migrations.RunPython(create, migrations.RunPython.noop, atomic=False),)
+    operations = (
+        migrations.RunPython(lambda apps, editor: _tables.create(editor.connection), migrations.RunPython.noop, atomic=False),
+    )

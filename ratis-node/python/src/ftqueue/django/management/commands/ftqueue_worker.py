@@ -65,12 +65,9 @@ class Command(BaseCommand):
         pid = self._launch.worker_pid if self._launch else os.getpid()
         handler = Handler(backend, flags["name"] or f"{socket.gethostname()}:{pid}", hooks)
         tasks = [Definition(each.module_path, each.queue_name, each.func, limits_of(each)) for each in _registry.tasks()]
-        databases = partial(_once.databases, backend.settings.uses)
+        databases = partial(_once.databases, backend.settings)
         worker = TaskWorker(backend.settings.cluster, handler, hooks, tasks, periodic, handler.report_death, databases)
-        try:
-            _once.named_schemas()
-        except TypeError as error:
-            raise CommandError(str(error)) from error
+        _check_schemas()
         try:
             worker.work(queues, _work_command.work_options(flags), self._launch, flags["preload"])
         except _work_command.EXPLAINED as error:
@@ -84,6 +81,18 @@ def _discover(backend: Backend) -> None:
         if not (place := _work_command.place_of_mistake(error)):
             raise
         raise CommandError(f"{place}: {error}") from error
+
+
+def _check_schemas() -> None:
+    try:
+        aliases = [alias for alias, patterns in _once.named_schemas().items() if patterns]
+    except TypeError as error:
+        raise CommandError(str(error)) from error
+    for alias in aliases:
+        if not any(each.settings.names(alias) for each in task_backends.all() if isinstance(each, Backend)):
+            raise CommandError(
+                f"FTQUEUE_ONCE_SCHEMAS has the alias {alias!r}, which no worker visits; add it to OUTBOX_DATABASES"
+            )
 
 
 def _show_log(verbosity: int) -> None:

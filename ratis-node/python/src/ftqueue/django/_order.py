@@ -1,0 +1,89 @@
+"""Keeps a direct push behind the committed rows of its group or key."""
+
+import asyncio
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
+from typing import Any
+
+from django.db import DatabaseError, connections
+
+from .._outbox.drivers import has_code, with_marks
+from .._outbox.earlier import EarlierRows
+from ..commands import Command
+from . import _once, _outbox
+from ._options import Options
+
+_WAIT_SECONDS = 1.0
+_FIRST_PAUSE_SECONDS, _LONGEST_PAUSE_SECONDS = 0.005, 0.05
+
+
+def wait_or_add_row(backend: Options, earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
+    """Returns None when the earlier rows have left. If they stay, it commits the row behind them, and returns that alias.
+
+    Is called outside transactions. Raises the errors of the databases.
+    """
+    try:
+        asyncio.get_running_loop()
+    except RuntimeError:
+        pass
+    else:
+        # Django forbids statements on the thread of an event loop.
+        with ThreadPoolExecutor(1, "ftqueue-order") as thread:
+            return thread.submit(_on_own_thread, backend, earlier, row).result()
+    return _follow(backend, earlier, row)
+
+
+def _on_own_thread(backend: Options, earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
+    try:
+        return _follow(backend, earlier, row)
+    finally:
+        connections.close_all()
+
+
+def _follow(backend: Options, earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
+    deadline = None
+    for alias in backend.databases:
+        if not _outbox.is_supported(connections[alias]):
+            continue
+        with _with_autocommit(alias) as connection:
+            last, pause = _last_id(connection, earlier, None), _FIRST_PAUSE_SECONDS
+            while last is not None:
+                deadline = deadline or time.monotonic() + _WAIT_SECONDS
+                if time.monotonic() >= deadline:
+                    _outbox.insert(connection, row())
+                    return alias
+                _once.wake_relay(alias)
+                time.sleep(pause)
+                last, pause = _last_id(connection, earlier, last), min(2 * pause, _LONGEST_PAUSE_SECONDS)
+    return None
+
+
+@contextmanager
+def _with_autocommit(alias: str) -> Iterator[Any]:
+    """Without autocommit, a statement would begin a transaction that the application does not know."""
+    connection = connections[alias]
+    if connection.autocommit if connection.connection else connection.settings_dict["AUTOCOMMIT"]:
+        yield connection
+        return
+    with closing(connections.create_connection(alias)) as own:
+        own.settings_dict = {**own.settings_dict, "AUTOCOMMIT": True}
+        yield own
+
+
+def _last_id(connection: Any, earlier: EarlierRows, up_to: int | None, is_readable: bool = True) -> int | None:
+    try:
+        with connection.cursor() as cursor:
+            if not (outbox := _outbox.located(connection, cursor)):
+                return None
+            sql, parameters = earlier.last_id(outbox, up_to, is_readable)
+            cursor.execute(with_marks(sql, "format"), parameters)
+            last: int | None = cursor.fetchone()[0]
+            return last
+    except DatabaseError as error:
+        if is_readable and has_code(error, "42703", 1054):
+            return _last_id(connection, earlier, up_to, is_readable=False)
+        if _outbox.is_missing(error):
+            return None
+        raise
