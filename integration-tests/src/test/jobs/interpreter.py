@@ -159,7 +159,7 @@ class Run:
             case "push":
                 item.push(f"{self.queue}-out", name)
             case "enqueue":
-                # A task's enqueue does this, but with the client of the process.
+                # An enqueue with remember=True does this, but with the client of the process.
                 push = ftqueue.commands.push(f"{self.queue}-out", name, ids=True)
                 call = _remembered.call_of(f"{self.queue}-out", name.encode(), {})
                 _forms.finished(_run.current_run().calls.push(call, push, partial(_forms.execute, self.client, suspends=False)))

@@ -1,53 +1,11 @@
 # frozen_string_literal: true
 
 # Checks conf/http/ftq.rb against the node at FTQ_API, which has the queues "default" and "a b/ü", and no queue "missing".
-require "logger"
 require "socket"
-require "stringio"
-require "active_job"
-require "active_support/all"
-require "active_support/testing/time_helpers"
-
-# Active Job has this from 7.2 on.
-ActiveJob::Base.class_attribute :enqueue_after_transaction_commit unless ActiveJob::Base.respond_to?(:enqueue_after_transaction_commit)
-require_relative "../../../../conf/http/ftq"
+require_relative "active_job_support"
 
 API = URI(ENV.fetch("FTQ_API"))
-ActiveJob::Base.logger = Logger.new(nil)
-ActiveJob::Base.queue_adapter = :ftq
 
-class TextJob < ActiveJob::Base
-  include ActiveSupport::Testing::TimeHelpers
-
-  RUNS = Queue.new
-
-  # Active Job has these from 7.0 on.
-  attr_accessor :successfully_enqueued, :enqueue_error
-  alias successfully_enqueued? successfully_enqueued
-
-  retry_on IOError, wait: 3.days, attempts: 2, jitter: 0
-
-  def perform(text)
-    RUNS << provider_job_id
-    TextJob.perform_later("child") if text == "parent"
-    retry_job if text == "again" || (text == "long" && self.class.queue_adapter.stopping?)
-    raise IOError, "busy \xFF".b if text == "busy"
-    raise NotImplementedError, "too\n  late" if text == "again"
-  end
-end
-
-def check(expected, actual)
-  raise "expected #{expected.inspect}, got #{actual.inspect}" unless expected === actual
-end
-
-def error_of
-  yield
-  raise "no error"
-rescue Ftq::PushError => e
-  e.message
-end
-
-def adapter(**options) = ActiveJob::QueueAdapters::FtqAdapter.new(**options)
 def stored(id) = JSON.parse(Net::HTTP.get(API + "/v1/queues/default/jobs/#{id}"))
 def number(job) = job.provider_job_id.split("-").last.to_i
 
@@ -67,14 +25,6 @@ def spoiling(*answers)
   end
   "http://127.0.0.1:#{server.addr[1]}"
 end
-
-def post(body, authorization = "Bearer secret")
-  status, _, answer = Ftq::Route.call("HTTP_AUTHORIZATION" => authorization, "rack.input" => StringIO.new(body))
-  status == 200 ? JSON.parse(answer.join) : status
-end
-
-def request(item, seconds = 300) = JSON.generate(id: "1-2", queue: "served", item: item, deadline: (Time.now + seconds).utc.iso8601(3))
-def request_of(text, *seconds) = request(JSON.generate(TextJob.new(text).serialize), *seconds)
 
 check true, [true, :always].include?(TextJob.enqueue_after_transaction_commit)
 

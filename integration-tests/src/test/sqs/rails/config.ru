@@ -5,6 +5,7 @@ require "logger"
 require "rails"
 require "action_controller/railtie"
 require "active_job/railtie"
+require "active_record/railtie"
 
 class Shop < Rails::Application
   config.load_defaults 6.1
@@ -19,6 +20,10 @@ Shop.routes.draw { instance_eval(File.read("config/route.rb")) }
 
 Object.define_method(:say) { |line| $stdout.syswrite("#{line}\n") }
 Object.define_method(:await) { |file| sleep 0.01 until File.exist?("../#{file}") }
+
+class ApplicationRecord < ActiveRecord::Base
+  self.abstract_class = true
+end
 
 class NumberJob < ActiveJob::Base
   Busy = Class.new(StandardError)

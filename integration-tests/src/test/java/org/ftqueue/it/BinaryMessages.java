@@ -214,6 +214,8 @@ final class BinaryMessages {
                         0),
                 new QueueCommand.Configure(
                         NO_QUEUE, Optional.empty(), Optional.of(true), OptionalLong.of(7), OptionalLong.empty()),
+                new QueueCommand.OpenOutbox(Label.of("ftq.outbox.0123456789abcdef"), Label.of("shop"), false),
+                new QueueCommand.ChangeClaims(QueueCommand.ChangeClaims.Change.ADOPT_RESTORED),
                 new QueueCommand.ChangeLimits(OptionalInt.of(10), OptionalLong.empty(), OptionalLong.of(1_000)),
                 new QueueCommand.SetLimits(new QueueLimits(10, 100, 1_000)));
     }
@@ -233,6 +235,7 @@ final class BinaryMessages {
                 new QueueCommand.Query.Status(NO_QUEUE, ItemId.parse("9-3")),
                 new QueueCommand.Query.ShowBatch(NO_BATCH),
                 new QueueCommand.Query.Sent(List.of(7L)),
+                new QueueCommand.Query.Outboxes(Optional.of(Label.of("ftq.outbox.0123456789abcdef")), 0),
                 new QueueCommand.Query.HoldOfGroup(NO_QUEUE, Label.of("g")),
                 new QueueCommand.Query.ListGroups(NO_QUEUE, 7, Optional.empty()),
                 new QueueCommand.Query.ListBatches(Optional.of(NO_BATCH)),

@@ -21,6 +21,7 @@ import org.ftqueue.internal.wire.queue.GroupOps;
 import org.ftqueue.internal.wire.queue.ItemOps;
 import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.internal.wire.queue.ManagementOps;
+import org.ftqueue.internal.wire.queue.OutboxOps;
 import org.ftqueue.internal.wire.queue.PushOps;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.internal.wire.queue.ScheduleOps;
@@ -53,6 +54,11 @@ class SentCommandsIT {
                     "It needs a database. The bookings and imports of the package once send it through kills.",
                     TransactionOps.SEND_ONCE,
                     TransactionOps.SENT),
+            new Excuse(
+                    "It needs a database. The relays of the package outbox send it through kills and restores.",
+                    OutboxOps.OPEN,
+                    OutboxOps.CHANGE_CLAIMS,
+                    OutboxOps.OUTBOXES),
             new Excuse(
                     "It only words a line of a log or of the shell. HeldGroupReportsTest sends it.",
                     GroupOps.GROUP_HOLD),

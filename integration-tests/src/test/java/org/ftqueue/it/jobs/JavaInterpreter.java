@@ -30,7 +30,7 @@ import org.ftqueue.client.Worker;
 import org.ftqueue.internal.env.DaemonThreads;
 import org.ftqueue.internal.worker.JobRun;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 
 /** Runs programs on Java's worker, with {@link Once}. */
 final class JavaInterpreter implements Interpreter {

@@ -13,7 +13,7 @@ import javax.sql.DataSource;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 import org.sqlite.SQLiteDataSource;
 
 /** The database in which all jobs write. Thread-safe. */

@@ -34,7 +34,7 @@ import org.ftqueue.it.jobs.RestorableNode;
 import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.upgrade.Release;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 
 /**
  * Runs the jobs of a {@link Biller} in worker processes, and compares bills and receipts. Each fault comes when the database has

@@ -25,7 +25,7 @@ import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 
 /** Lets a shop book money through each {@link Fault}. Faults come at a known step of a job, and the shop has no hooks for them. */
 public final class BookingRun implements AutoCloseable {

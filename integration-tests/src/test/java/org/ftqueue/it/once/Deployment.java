@@ -17,8 +17,8 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.OnceScenario;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.once.OnceScenario;
+import org.ftqueue.outbox.relay.Sql;
 import org.sqlite.SQLiteDataSource;
 
 /**

@@ -12,7 +12,7 @@ import org.ftqueue.client.WorkOptions;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 
 /** The billing loop with JDBC. Its worker uses only the API of the previous release. */
 final class JdbcBiller implements Biller {

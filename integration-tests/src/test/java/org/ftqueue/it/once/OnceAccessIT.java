@@ -28,7 +28,7 @@ import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.sqs.SecuredSqsNode;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.OnceScenario;
+import org.ftqueue.outbox.once.OnceScenario;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

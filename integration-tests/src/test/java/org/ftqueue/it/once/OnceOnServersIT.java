@@ -2,8 +2,8 @@ package org.ftqueue.it.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.ftqueue.outbox.OnceScenario.balance;
-import static org.ftqueue.outbox.OnceScenario.book;
+import static org.ftqueue.outbox.once.OnceScenario.balance;
+import static org.ftqueue.outbox.once.OnceScenario.book;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
@@ -32,9 +32,9 @@ import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.OnceCases;
-import org.ftqueue.outbox.OnceScenario;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.once.OnceCases;
+import org.ftqueue.outbox.once.OnceScenario;
+import org.ftqueue.outbox.relay.Sql;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

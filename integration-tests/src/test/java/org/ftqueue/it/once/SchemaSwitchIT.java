@@ -1,7 +1,7 @@
 package org.ftqueue.it.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.outbox.OnceScenario.book;
+import static org.ftqueue.outbox.once.OnceScenario.book;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
@@ -13,9 +13,10 @@ import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.OnceScenario;
-import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.once.KnownDatabases;
+import org.ftqueue.outbox.once.OnceScenario;
+import org.ftqueue.outbox.relay.Relay;
+import org.ftqueue.outbox.relay.Sql;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SchemaSwitchIT {
     private final InMemoryFtq ftq = new InMemoryFtq();
     private final HikariDataSource pool = new HikariDataSource();
-    private final OutboxRelay relay = new OutboxRelay(pool, ftq.client());
+    private final Relay relay = new Relay(pool, ftq.client());
     private int calls;
 
     private void deploy(String url, boolean tenantHasTable) throws SQLException, InterruptedException {
@@ -42,7 +43,7 @@ class SchemaSwitchIT {
             Sql.run(pool, "CREATE TABLE acme.ftq_once (LIKE ftq_once" + (postgres ? " INCLUDING ALL)" : ")"));
         }
         ftq.create("next");
-        Once.addDatabase(pool, relay);
+        KnownDatabases.name(pool, relay, java.util.List.of());
         relay.start();
         relay.awaitStart();
         ftq.push("jobs", "a");

@@ -37,7 +37,7 @@ import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.node.StartMode;
 import org.ftqueue.outbox.Once;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;

@@ -33,7 +33,7 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -12,21 +12,26 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.MySql;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.ReadableRowCases;
-import org.ftqueue.outbox.Sql;
-import org.ftqueue.outbox.TestedRelay;
+import org.ftqueue.outbox.relay.Adoption;
+import org.ftqueue.outbox.relay.ReadableRowCases;
+import org.ftqueue.outbox.relay.Relay;
+import org.ftqueue.outbox.relay.Sql;
+import org.ftqueue.outbox.relay.TestedRelay;
 import org.ftqueue.testing.FullNode;
+import org.ftqueue.testing.GuardedNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -253,7 +258,7 @@ class MySqlOutboxIT extends ServerOutboxCases {
             assertThat(ftq.texts("ü🎈")).containsExactly("ß🎈");
             assertThat(ftq.items("ü🎈").get(0).group()).contains(Label.of("é🎈"));
             assertThat(relay.refusals()).containsOnlyKeys("ö🎉", "batch 'ä🎈'");
-            assertThat(new OutboxRelay(own, ftq.client()).awaitBatch(Label.of("ä🎈"), Duration.ZERO))
+            assertThat(new Relay(own, ftq.client()).awaitBatch(Label.of("ä🎈"), Duration.ZERO))
                     .isFalse();
         }
     }
@@ -286,16 +291,29 @@ class MySqlOutboxIT extends ServerOutboxCases {
     }
 
     @Test
-    void aCopyOfTheDatabaseGetsItsOwnCheckpoint() throws Exception {
-        try (InMemoryFtq ftq = new InMemoryFtq()) {
-            language().relay(pool, ftq.client()).flush();
+    void aCopyMovesRowsOnlyAfterItsAdoptionAlsoWithSafeUpdates() throws Exception {
+        Sql.run(pool, "SET GLOBAL sql_safe_updates = ON");
+        try (GuardedNode node = new GuardedNode()) {
+            FtqClient client = node.client(Set.of());
+            QueueRef jobs = QueueRef.of(client.create(Label.of("jobs")).join());
+            language().relay(pool, client).flush();
             Sql.run(pool, "CREATE DATABASE copied");
             DataSource copy = MySql.source(server.url().replace("/shop", "/copied"));
             Outbox.createTables(copy);
             Sql.run(copy, "INSERT INTO ftq_outbox_identity SELECT * FROM shop.ftq_outbox_identity");
-            language().relay(copy, ftq.client()).flush();
-            String queue = "SELECT checkpoint_queue FROM ftq_outbox_identity";
-            assertThat(Sql.run(copy, queue)).hasSize(1).isNotEqualTo(Sql.run(pool, queue));
+            Sql.run(copy, "INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', 'of the original')");
+            assertThatThrownBy(language().relay(copy, client)::flush)
+                    .hasMessageContaining("'copied' was copied or renamed");
+
+            new Adoption(copy, client).adopt(true);
+            Sql.run(
+                    copy,
+                    "INSERT INTO ftq_outbox (queue, body) VALUES ('jobs', 'of the'), ('jobs', 'copy'), ('missing', 'refused'), ('gone', 'refused')");
+            language().relay(copy, client).flush();
+            assertThat(client.pop(jobs, 9).join()).map(Item::text).containsExactly("of the", "copy");
+            assertThat(Outbox.checkpointQueue(copy)).isNotEqualTo(Outbox.checkpointQueue(pool));
+        } finally {
+            Sql.run(pool, "SET GLOBAL sql_safe_updates = OFF");
         }
     }
 
@@ -311,7 +329,7 @@ class MySqlOutboxIT extends ServerOutboxCases {
             Sql.run(connection, insert);
             Sql.run(replica.dataSource(), insert);
             Sql.run(replica.dataSource(), "SET GLOBAL read_only = ON");
-            assertThat(new OutboxRelay(replica.dataSource(), ftq.client()).findTables())
+            assertThat(new Relay(replica.dataSource(), ftq.client()).findTables())
                     .isFalse();
             language().relay(pool, ftq.client()).flush();
 
@@ -337,8 +355,8 @@ class MySqlOutboxIT extends ServerOutboxCases {
                 assertThat(failure).hasMessageContaining("give the relay connections to the primary");
             }
             TestedRelay relay = language().relay(replica.dataSource(), ftq.client());
-            assertThatThrownBy(() -> new OutboxRelay(replica.dataSource(), ftq.client())
-                            .awaitBatch(Label.of("newer"), Duration.ZERO))
+            assertThatThrownBy(() ->
+                            new Relay(replica.dataSource(), ftq.client()).awaitBatch(Label.of("newer"), Duration.ZERO))
                     .hasMessageContaining("on a standby");
             assertThatThrownBy(relay::flush).hasMessageContaining("on a standby");
             assertThat(replica.number("SELECT count(*) FROM ftq_outbox_identity"))

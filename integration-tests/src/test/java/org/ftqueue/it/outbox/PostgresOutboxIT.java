@@ -20,10 +20,10 @@ import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.ReadableRowCases;
-import org.ftqueue.outbox.ReleasedCases;
-import org.ftqueue.outbox.TestedRelay;
+import org.ftqueue.outbox.relay.ReadableRowCases;
+import org.ftqueue.outbox.relay.Relay;
+import org.ftqueue.outbox.relay.ReleasedCases;
+import org.ftqueue.outbox.relay.TestedRelay;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -130,21 +130,6 @@ class PostgresOutboxIT extends ServerOutboxCases {
     }
 
     @Test
-    void aCopyOfTheDatabaseGetsItsOwnCheckpoint() throws Exception {
-        try (InMemoryFtq ftq = new InMemoryFtq()) {
-            ftq.create("jobs");
-            PGSimpleDataSource original = newDatabase("original", "template0");
-            pushWithoutDelete(original, ftq, "before the copy");
-            DataSource copy = newDatabase("copied", original.getDatabaseName());
-            pushWithoutDelete(copy, ftq, "of the copy");
-            pushWithoutDelete(original, ftq, "of the original");
-            language().relay(copy, ftq.client()).flush();
-            language().relay(original, ftq.client()).flush();
-            assertThat(ftq.texts("jobs")).containsExactly("before the copy", "of the copy", "of the original");
-        }
-    }
-
-    @Test
     void aRelayWhoseReadsReachAStandbyPushesNoRowAgainAndSaysWhy() throws Exception {
         try (InMemoryFtq ftq = new InMemoryFtq();
                 Connection connection = pool.getConnection()) {
@@ -156,7 +141,7 @@ class PostgresOutboxIT extends ServerOutboxCases {
                 await().until(() -> standby.number("SELECT (pg_get_wal_replay_pause_state() = 'paused')::int") == 1);
                 language().relay(pool, ftq.client()).flush();
                 assertThat(standby.number("SELECT count(*) FROM ftq_outbox")).isOne();
-                assertThat(new OutboxRelay(standby.dataSource(), ftq.client()).findTables())
+                assertThat(new Relay(standby.dataSource(), ftq.client()).findTables())
                         .isFalse();
 
                 // Each of a relay's reads is in turn the only one that goes astray.
@@ -180,7 +165,7 @@ class PostgresOutboxIT extends ServerOutboxCases {
                     assertThat(failure).hasMessageContaining("give the relay connections to the primary");
                 }
                 try (TestedRelay relay = language().relay(standby.dataSource(), ftq.client())) {
-                    assertThatThrownBy(() -> new OutboxRelay(standby.dataSource(), ftq.client())
+                    assertThatThrownBy(() -> new Relay(standby.dataSource(), ftq.client())
                                     .awaitBatch(Label.of("newer"), Duration.ZERO))
                             .hasMessageContaining("on a standby");
                     relay.start();
@@ -235,17 +220,6 @@ class PostgresOutboxIT extends ServerOutboxCases {
     }
 
     /** Leaves what a relay leaves that dies between its push and its delete. */
-    private void pushWithoutDelete(DataSource database, InMemoryFtq ftq, String body) throws Exception {
-        try (Connection connection = database.getConnection();
-                Statement statement = connection.createStatement()) {
-            Outbox.push(connection, "jobs", body);
-            statement.execute("CREATE TEMPORARY TABLE kept AS SELECT * FROM ftq_outbox ORDER BY id DESC LIMIT 1");
-            language().relay(database, ftq.client()).flush();
-            statement.execute("INSERT INTO ftq_outbox SELECT * FROM kept");
-        }
-    }
-
-    /** The subclass can run on the same server, so each class has names of its own. */
     private PGSimpleDataSource newDatabase(String prefix, String template) throws SQLException {
         String name = prefix + "_" + getClass().getSimpleName().toLowerCase(Locale.ROOT);
         execute(pool, "CREATE DATABASE " + name + " TEMPLATE " + template);

@@ -22,7 +22,7 @@ import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

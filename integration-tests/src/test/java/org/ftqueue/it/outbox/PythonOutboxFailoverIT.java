@@ -1,6 +1,6 @@
 package org.ftqueue.it.outbox;
 
-import org.ftqueue.outbox.TestedRelay;
+import org.ftqueue.outbox.relay.TestedRelay;
 import org.junit.jupiter.api.Tag;
 
 /** Python's relay while a primary shows commits that its synchronous standby lacks. */

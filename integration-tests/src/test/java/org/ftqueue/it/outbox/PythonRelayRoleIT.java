@@ -2,9 +2,9 @@ package org.ftqueue.it.outbox;
 
 import java.nio.file.Path;
 import javax.sql.DataSource;
-import org.ftqueue.outbox.RelayRoleTest;
-import org.ftqueue.outbox.SqliteOutboxTest;
-import org.ftqueue.outbox.TestedRelay;
+import org.ftqueue.outbox.relay.RelayRoleTest;
+import org.ftqueue.outbox.relay.SqliteOutboxTest;
+import org.ftqueue.outbox.relay.TestedRelay;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Python's active relays and standbys, on SQLite. */

@@ -25,13 +25,12 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.internal.env.Clock;
 import org.ftqueue.internal.env.DaemonThreads;
-import org.ftqueue.internal.wire.AccessCodec;
 import org.ftqueue.internal.wire.DetailCodec;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.it.process.Python;
 import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.Sql;
-import org.ftqueue.outbox.TestedRelay;
+import org.ftqueue.outbox.relay.Sql;
+import org.ftqueue.outbox.relay.TestedRelay;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -181,10 +180,6 @@ final class PythonRelays implements TestedRelay.Language {
                 case "clock" -> clock.monotonicNanos();
                 case "read" ->
                     fieldsOf(client.read(QueueOps.decodeQuery(HEX.parseHex(text)))
-                            .join()
-                            .outcome());
-                case "access" ->
-                    fieldsOf(client.read(AccessCodec.decodeQuery(HEX.parseHex(text)))
                             .join()
                             .outcome());
                 case "submit" ->

@@ -1,7 +1,7 @@
 package org.ftqueue.it.outbox;
 
-import org.ftqueue.outbox.SqliteOutboxTest;
-import org.ftqueue.outbox.TestedRelay;
+import org.ftqueue.outbox.relay.SqliteOutboxTest;
+import org.ftqueue.outbox.relay.TestedRelay;
 
 /** Python's relay on SQLite. */
 class PythonSqliteOutboxIT extends SqliteOutboxTest {

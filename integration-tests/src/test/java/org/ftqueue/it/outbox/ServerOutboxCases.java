@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -25,11 +26,12 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.internal.wire.queue.OutboxOps;
 import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.OutboxCases;
-import org.ftqueue.outbox.OutboxRelay;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.OutboxCases;
+import org.ftqueue.outbox.relay.Relay;
+import org.ftqueue.outbox.relay.Sql;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +53,10 @@ abstract class ServerOutboxCases extends OutboxCases {
                 for (Future<Boolean> started : threads.invokeAll(Collections.nCopies(4, instance))) {
                     started.get();
                 }
-                assertThat(ftq.client().listDetails("*", 0, 100).join().queues())
+                assertThat(ftq.client()
+                                .query(OutboxOps.OUTBOXES, new QueueCommand.Query.Outboxes(Optional.empty(), 0))
+                                .join()
+                                .checkpoints())
                         .hasSize(round);
             }
         } finally {
@@ -67,7 +72,7 @@ abstract class ServerOutboxCases extends OutboxCases {
             one.setDataSource(unpooled());
             one.setMaximumPoolSize(1);
             ftq.create("jobs");
-            OutboxRelay relay = new OutboxRelay(one, ftq.client());
+            Relay relay = new Relay(one, ftq.client());
             relay.flush();
             Label checkpoint = Outbox.checkpointQueue(database());
             boolean postgres;

@@ -63,7 +63,8 @@ class ArchitectureTest {
      * import. A line that begins with a space continues the row.
      */
     private static final Map<String, Map<String, List<String>>> MODULES = Map.of(
-            "client", rows("""
+            "client",
+            rows("""
                     api: internal.text
                     tls: internal.text internal.tls
                     client: api tls internal.calls internal.chat internal.connection internal.discovery internal.env
@@ -84,7 +85,8 @@ class ArchitectureTest {
                       internal.text internal.wire
                     internal.calls: api client internal.connection internal.queue internal.wire internal.worker
                     """),
-            "core", rows("""
+            "core",
+            rows("""
                     report: VALUES
                     wire: VALUES internal.wire
                     ordering: VALUES internal
@@ -93,7 +95,8 @@ class ArchitectureTest {
                     waits: VALUES WIRE
                     inprocess: VALUES WIRE client internal.connection internal.env
                     """),
-            "server", rows("""
+            "server",
+            rows("""
                     text: internal.text
                     env: VALUES TLS internal.env
                     certificate: ENV
@@ -117,7 +120,8 @@ class ArchitectureTest {
                       internal observe ordering ordering.leader ordering.raft ordering.space schedule statemachine view
                     offline: VALUES WIRE ENV TEXT config edge node observe ordering ordering.raft schedule statemachine
                     """),
-            "labs", rows("""
+            "labs",
+            rows("""
                     lab.page:
                     lab.spacetime: VALUES
                     lab.clock: VALUES WIRE ENV TEXT config observe lab.page lab.spacetime
@@ -137,8 +141,14 @@ class ArchitectureTest {
                       lab.sequencer lab.sequencer.config lab.sequencer.net
                     """),
             "outbox",
-                    rows("outbox: api client internal.env internal.queue internal.text internal.wire internal.worker"),
-            "testing", rows("""
+            rows("""
+                    outbox.relay: api client internal.env internal.queue internal.text internal.wire
+                    outbox.once: api client internal.env internal.queue internal.text internal.wire internal.worker
+                      outbox.relay
+                    outbox: api client internal.worker outbox.once outbox.relay
+                    """),
+            "testing",
+            rows("""
                     testing: VALUES WIRE client inprocess internal.connection internal.env internal.worker ordering
                       schedule statemachine waits
                     """));
@@ -197,6 +207,8 @@ class ArchitectureTest {
             Map.entry("statemachine", List.of("org.pcollections.", "com.google.re2j.")),
             Map.entry("config", List.of("org.snakeyaml.")),
             Map.entry("outbox", List.of("javax.sql.")),
+            Map.entry("outbox.once", List.of("javax.sql.")),
+            Map.entry("outbox.relay", List.of("javax.sql.")),
             Map.entry("testing", List.of("org.junit.jupiter.api.extension.")),
             Map.entry("observe", List.of("org.slf4j.", "io.micrometer.", "io.prometheus.metrics.model.")),
             Map.entry("lab.clock", List.of("org.snakeyaml.")),

@@ -121,6 +121,8 @@ final class FrameworkPrograms implements AutoCloseable {
         write("rails/config/settings.rb", blocks.get(0));
         write("rails/config/route.rb", blocks.get(1));
         programs.set("RAILS_ENV", "production");
+        // On SQLite the adapter pushes, so the fault hits its requests.
+        programs.set("DATABASE_URL", "sqlite3::memory:");
         Running both = follow("rails", programs);
         ftq.done("queue", "set", "default", "--max-deliveries", "2");
         applications.add(new Application("default", both, both));
@@ -153,7 +155,7 @@ final class FrameworkPrograms implements AutoCloseable {
         return programs;
     }
 
-    /** Runs the commands of a page, except for its gateway. Those for the queue run in this JVM. */
+    /** Runs the commands of a page, except for its gateway and outbox. Those for the queue run in this JVM. */
     private Running follow(String page, SqsPrograms programs) throws IOException {
         List<String> lines = atGateway(
                         PageBlocks.of("clients/" + page + ".md", "sh").get(0))
@@ -165,7 +167,7 @@ final class FrameworkPrograms implements AutoCloseable {
         for (String line : lines.subList(1, lines.size())) {
             if (line.startsWith("ftq queue ")) {
                 ftq.done(line.substring("ftq ".length()).split(" "));
-            } else {
+            } else if (!line.startsWith("ftq outbox ")) {
                 script.add(line);
             }
         }

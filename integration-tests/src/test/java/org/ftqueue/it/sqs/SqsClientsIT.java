@@ -18,13 +18,19 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.Scenario;
+import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.SharedCluster;
+import org.ftqueue.it.process.SharedDatabases;
+import org.ftqueue.outbox.Outbox;
+import org.ftqueue.outbox.OutboxRelay;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.messaging.handler.annotation.Header;
@@ -102,6 +108,34 @@ class SqsClientsIT {
         assertThat(programs.start("ruby", SqsPrograms.SOURCES.resolve("active_job_checks.rb"))
                         .finish())
                 .contains("all checks passed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"postgresql, public.ftq_outbox", "mysql2, shop.ftq_outbox"})
+    @Tag("release")
+    void theActiveJobAdapterCommitsJobsWithTheData(String driver, String table) throws Exception {
+        DatabaseServer database = driver.equals("postgresql") ? SharedDatabases.postgres() : SharedDatabases.mariaDb();
+        Outbox.createTables(database.dataSource());
+        Label rows = Label.of(driver + " 🎈");
+        SCENARIO.client().create(Label.of(driver)).join();
+        SCENARIO.client().create(rows).join();
+        programs.set("FTQ_API", endpoint);
+        programs.set("DATABASE_URL", database.url().replaceFirst("jdbc:\\w+://(.*)\\?user=(.*)", driver + "://$2@$1"));
+        programs.set("OUTBOX_TABLE", table);
+
+        assertThat(programs.start("ruby", SqsPrograms.SOURCES.resolve("active_job_outbox_checks.rb"))
+                        .finish())
+                .contains("all checks passed");
+        SCENARIO.opening(new OutboxRelay(database.dataSource(), SCENARIO.client()))
+                .flush();
+
+        assertThat(database.number("SELECT COUNT(*) FROM ftq_outbox")).isZero();
+        // The second job is not due.
+        assertThat(SCENARIO.client().pop(QueueRef.of(rows), 2).join())
+                .map(Item::text)
+                .singleElement()
+                .asString()
+                .contains("[\"größer 🎈 ' \\\\ \\u0000\"]");
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.ftqueue.it.process.MySql;
 import org.ftqueue.it.process.PgBouncer;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -26,7 +26,7 @@ import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -37,7 +37,7 @@ import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.outbox.Outbox;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 import org.ftqueue.tls.AccessKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -20,7 +20,7 @@ import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.SharedDatabases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
-import org.ftqueue.outbox.Sql;
+import org.ftqueue.outbox.relay.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
-package org.ftqueue.outbox;
+package org.ftqueue.outbox.once;
 
+import org.ftqueue.outbox.Once;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
