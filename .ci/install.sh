@@ -69,7 +69,7 @@ python-environments() {
 # Installs what .ci/release and .ci/hunt need, too.
 all-tools() {
   packages python3-{celery,pycurl,yaml} php-{curl,xml,fpm} php-symfony-{amazon-sqs-messenger,console,framework-bundle,yaml} \
-    golang-go golang-github-aws-aws-sdk-go-v2-dev puma ruby-railties node-express nginx gcc libc6-dev \
+    golang-go golang-github-aws-aws-sdk-go-v2-dev puma ruby-{railties,activerecord,pg,mysql2,sqlite3} node-express nginx gcc libc6-dev \
     mmdebstrap python3-setuptools-whl python3-wheel-whl systemd-container openssh-client
   python-environments
   current-celery

@@ -18,6 +18,9 @@ module Ftq
   # No address has accepted a push in time, so the next push to that queue would probably fail too.
   class PushTimeout < PushError; end
 
+  # The database that the adapter names has no outbox.
+  class OutboxMissing < StandardError; end
+
   # Pushes by the JSON API. Each request has a connection of its own, so threads and forked processes can share an instance.
   class Client
     MAX_RECORDS = 1_000
@@ -134,9 +137,105 @@ module Ftq
     end
   end
 
+  # Stores jobs as rows of ftq_outbox, which `ftq outbox relay` moves to the cluster. Threads can share an instance.
+  class Outbox
+    TABLES = %w[ftq_outbox ftq_outbox_identity ftq_once].freeze
+    POSTGRESQL = "ActiveRecord::ConnectionAdapters::PostgreSQLAdapter"
+    MYSQL = "ActiveRecord::ConnectionAdapters::AbstractMysqlAdapter"
+    MYSQL_NO_SUCH_TABLE = 1146
+    MAX_QUEUE_BYTES = 255
+    MAX_WAIT_SECONDS = 366 * 24 * 60 * 60
+
+    def initialize(class_name, table)
+      @class_name = class_name.to_s
+      @table = table
+      # db/schema.rb cannot express these tables, and loading it would replace them, with their rows.
+      ActiveSupport.on_load(:active_record) { ActiveRecord::SchemaDumper.ignore_tables |= TABLES }
+    end
+
+    # Returns whether this thread can insert a row. Another role or shard is another database, which may have no relay.
+    def writable?
+      model.current_role == model.default_role && model.current_shard == model.default_shard &&
+        connected { |connection| (kind?(connection, POSTGRESQL) || kind?(connection, MYSQL)) && !connection.preventing_writes? }
+    end
+
+    # Returns the state of the transaction that a row would join, or nil. The transaction around a test does not count.
+    def transaction
+      open = connected(&:current_transaction) if writable?
+      open.state if open&.joinable?
+    end
+
+    # Inserts records, all or none, in the open transaction or by themselves. Returns no ids, since the cluster assigns them later.
+    def push(queue, records)
+      connected do |connection|
+        rows = records.map { |record| row(connection, queue, record) }
+        table = connection.quote_table_name(@table)
+        connection.execute("INSERT INTO #{table} (queue, body, due_at_ms) VALUES #{rows.join(', ')}", "Ftq::Outbox")
+      end
+      []
+    rescue ActiveRecord::StatementInvalid => e
+      raise unless missing_table?(e.cause)
+
+      raise OutboxMissing, "the database of #{@class_name} has no table #{@table}; run 'ftq outbox create-tables'. " \
+                           "In tests, set config.active_job.queue_adapter = :test"
+    end
+
+    private
+
+    # Looked up each time, since Rails reloads classes.
+    def model
+      Object.const_get(@class_name)
+    end
+
+    def connected(&block)
+      model.connection_pool.with_connection(&block)
+    end
+
+    # Compares names, since only the adapters in use are loaded.
+    def kind?(connection, adapter)
+      connection.class.ancestors.any? { |ancestor| ancestor.name == adapter }
+    end
+
+    # The relay would refuse a row beyond these limits, but only after the commit.
+    def row(connection, queue, record)
+      body = record.fetch(:item)
+      due = record[:dueAt] && Time.iso8601(record[:dueAt])
+      raise PushError, "a queue's name has 1 to 255 bytes, unlike '#{queue}'" unless queue.bytesize.between?(1, MAX_QUEUE_BYTES)
+      raise PushError, "a job for '#{queue}' has #{body.bytesize} bytes; the limit is 1 MiB" if body.bytesize > Client::MAX_BYTES
+      raise PushError, "a job for '#{queue}' is due at #{due}; the limit is 366 days" if due && due > Time.now + MAX_WAIT_SECONDS
+
+      "(#{text(connection, queue)}, #{text(connection, body)}, #{due ? (due.to_r * 1_000).to_i : 'NULL'})"
+    end
+
+    # The character set of a MySQL connection, such as utf8mb3, may lack some characters.
+    def text(connection, value)
+      kind?(connection, MYSQL) ? "_utf8mb4 X'#{value.unpack1('H*')}'" : connection.quote(value)
+    end
+
+    # The drivers are pg, mysql2 and trilogy.
+    def missing_table?(error)
+      error.class.name == "PG::UndefinedTable" || (error.try(:error_number) || error.try(:error_code)) == MYSQL_NO_SUCH_TABLE
+    end
+  end
+
+  # Stops Rails 7.2 and later from deferring a job until after the transaction that its row must join.
+  module JoinTransaction
+    def enqueue_after_transaction_commit
+      return super unless queue_adapter.try(:joins_transaction?)
+
+      ActiveJob::VERSION::MAJOR < 8 ? :never : false
+    end
+
+    # A class that assigns the setting gets a reader of its own.
+    def inherited(job_class)
+      job_class.singleton_class.prepend(JoinTransaction)
+      super
+    end
+  end
+
   # The Rack application that runs jobs for `ftq work --url`. Without FTQ_URL_SECRET, it runs none.
   module Route
-    # The job that runs in this thread, the records that it has enqueued of itself, and the time from which it should pause.
+    # The job that runs in this thread, the records that it has enqueued of itself with their transactions, and when it should pause.
     Run = Struct.new(:job_id, :retries, :pause_at)
 
     # The share of its time that a job uses. The rest lets it reach its next checkpoint before the deadline.
@@ -154,11 +253,11 @@ module Ftq
 
       # Keeps the record for the outcome if the running job enqueues itself, as retry_on does; returns whether it did. The cluster then
       # stores the retry and ends this run in one step, so a run that is repeated after a crash does not double the job.
-      def keep_retry(job, record)
+      def keep_retry(job, record, outbox)
         run = Thread.current[:ftq_run]
         return false unless run && run.job_id == job.job_id
 
-        run.retries << record.merge(queue: job.queue_name)
+        run.retries << [record.merge(queue: job.queue_name), outbox&.transaction]
         true
       end
 
@@ -196,7 +295,7 @@ module Ftq
         run = Thread.current[:ftq_run] = Run.new(job["job_id"], [], pause_time(request["deadline"]))
         # Rails wraps this in its executor and reloader.
         ActiveJob::Base.execute(job.merge("provider_job_id" => request["id"]))
-        { outcome: "done", push: run.retries }
+        { outcome: "done", push: run.retries.filter_map { |record, transaction| record unless transaction&.rolledback? } }
       rescue StandardError, ScriptError, SystemStackError => e
         # The executor of the request does not see this exception.
         ActiveSupport.try(:error_reporter)&.report(e, handled: false)
@@ -212,9 +311,13 @@ end
 
 module ActiveJob
   module QueueAdapters
-    # config.active_job.queue_adapter = :ftq, or an instance with the options of Ftq::Client.
+    # config.active_job.queue_adapter = :ftq, or an instance with options.
     class FtqAdapter
-      def initialize(**options)
+      # outbox:  the name of an Active Record class, such as "ApplicationRecord"; jobs become rows in its database
+      # table:   the outbox's table, such as "public.ftq_outbox" if tenants change the search path
+      # options: those of Ftq::Client
+      def initialize(outbox: nil, table: "ftq_outbox", **options)
+        @outbox = outbox && Ftq::Outbox.new(outbox, table)
         @client = Ftq::Client.new(**options)
       end
 
@@ -225,7 +328,7 @@ module ActiveJob
       # Raises Ftq::PushError.
       def enqueue_at(job, time)
         record = record_of(job, time)
-        job.provider_job_id = @client.push(job.queue_name, [record]).first unless Ftq::Route.keep_retry(job, record)
+        job.provider_job_id = destination.push(job.queue_name, [record]).first unless Ftq::Route.keep_retry(job, record, @outbox)
       end
 
       # Returns the number of jobs. Raises Ftq::PushError if some have failed; each of those has an enqueue_error, and the others are stored.
@@ -243,12 +346,21 @@ module ActiveJob
         true
       end
 
+      # Returns whether a job that is enqueued now becomes a row in an open transaction.
+      def joins_transaction?
+        !@outbox&.transaction.nil?
+      end
+
       # A continuation asks this at each checkpoint, and if it is true, enqueues itself with its cursor.
       def stopping?(*)
         Ftq::Route.pause?
       end
 
       private
+
+      def destination
+        @outbox&.writable? ? @outbox : @client
+      end
 
       def record_of(job, time)
         { item: JSON.generate(job.serialize), dueAt: time && Time.at(time.to_f).utc.iso8601(3) }
@@ -260,7 +372,7 @@ module ActiveJob
           ids = []
           begin
             unless error.is_a?(Ftq::PushTimeout)
-              ids = @client.push(queue, slice.map(&:last))
+              ids = destination.push(queue, slice.map(&:last))
               error = nil
             end
           rescue Ftq::PushError => e
@@ -281,5 +393,6 @@ end
 ActiveSupport.on_load(:active_job) do
   if respond_to?(:enqueue_after_transaction_commit=)
     self.enqueue_after_transaction_commit = ActiveJob::VERSION::MAJOR < 8 ? :always : true
+    [self, *descendants].each { |job_class| job_class.singleton_class.prepend(Ftq::JoinTransaction) }
   end
 end

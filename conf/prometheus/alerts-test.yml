@@ -686,6 +686,23 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_raft_role{job="ftqueue", instance="n1:7301", role="leader"}', values: '1x10'}
+      - {series: 'ftqueue_raft_role{job="ftqueue", instance="n2:7301", role="leader"}', values: '0x10'}
+      - {series: 'ftqueue_relay_checkpoint_age_seconds{job="ftqueue", instance="n1:7301", checkpoint="a", database="shop"}', values: '0+60x10'}
+      - {series: 'ftqueue_relay_checkpoint_age_seconds{job="ftqueue", instance="n1:7301", checkpoint="b", database="mail"}', values: '90x10'}
+      - {series: 'ftqueue_relay_checkpoint_age_seconds{job="ftqueue", instance="n2:7301", checkpoint="b", database="mail"}', values: '0+60x10'}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: FtqueueRelayMissing, exp_alerts: []}
+      - eval_time: 4m
+        alertname: FtqueueRelayMissing
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', checkpoint: 'a', database: 'shop', severity: 'warning'}
+            exp_annotations:
+              summary: "No relay has run for the database 'shop' for 4m 0s"
+              description: "Committed jobs may wait in its outbox. Start a worker or relay, or read the error in its log. 'ftq doctor' has the remedy."
+
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_raft_role{job="ftqueue", instance="n1:7301", role="leader"}', values: '1x70'}
       - {series: 'ftqueue_raft_role{job="ftqueue", instance="n2:7301", role="leader"}', values: '0x70'}
       - {series: 'ftqueue_queue_standstill_seconds{job="ftqueue", instance="n1:7301", queue="mail", cause="noWorker"}', values: '0+60x30 stale'}

@@ -281,6 +281,15 @@ groups:
           summary: The work of {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }} has stood still for {{ $value | humanizeDuration }}
           description: Read the cause and the remedy with 'ftq doctor' or 'ftq queue show LABEL'.
 
+      - alert: FtqueueRelayMissing
+        expr: >-
+          max by (job, database, checkpoint) (ftqueue_relay_checkpoint_age_seconds > 180
+          and on (job, instance) ftqueue_raft_role{role="leader"} == 1)
+        labels: {severity: warning}
+        annotations:
+          summary: No relay has run for the database '{{ $labels.database }}' for {{ $value | humanizeDuration }}
+          description: Committed jobs may wait in its outbox. Start a worker or relay, or read the error in its log. 'ftq doctor' has the remedy.
+
       # The second series covers the queues without series of their own.
       - alert: FtqueueGroupsHeld
         expr: >-
