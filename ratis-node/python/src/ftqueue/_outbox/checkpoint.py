@@ -75,9 +75,12 @@ class Checkpoint(NamedTuple):
     def refusals_of(self, cluster: Cluster, pushes: Sequence[bytes]) -> list[RejectedError | None]:
         """Asks whether the cluster would refuse each push, and stores none. The requests are in flight together.
 
-        Each comes before the acknowledgement of a delivery that does not exist, so its transaction fails at the push or at that step.
+        Each comes before the acknowledgement of a delivery that does not exist, so its transaction fails at one of the two.
         """
-        never: list[Command[Any]] = [commands.ack(Lease(self.queue_id, self.number, 2**31 - 1)), commands.push(self.queue_id, _FORMAT)]
+        never: list[Command[Any]] = [
+            commands.ack(Lease(self.queue_id, self.number, 2**31 - 1)),
+            commands.push(self.queue_id, _FORMAT),
+        ]
         refusals: list[RejectedError | None] = []
         for error in cluster._errors_of([_transaction([Command(each, _replies.nothing), *never]) for each in pushes]):
             if not isinstance(error, RejectedError):

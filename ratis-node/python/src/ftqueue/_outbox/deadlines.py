@@ -17,7 +17,7 @@ GRACE_SECONDS = 5.0
 
 
 def within(seconds: float, work: Callable[[], T], discard: Callable[[T], object]) -> T:
-    """Runs work on a thread of its own, and raises TimeoutError if it takes longer. `discard` gets a result that comes too late."""
+    """Runs work on a thread of its own, and raises TimeoutError if it takes longer. `discard` gets a late result."""
 
     def run() -> None:
         try:

@@ -82,7 +82,8 @@ class IdentityTable:
         """Returns a condition that holds while the row is this one, in a database of the same name."""
         outbox = self._connection.outbox
         same = f"i.checkpoint_queue = {outbox.literal(identity.label)} AND i.owner = {outbox.literal(identity.owner)}"
-        return f"EXISTS (SELECT 1 FROM {self._table} i WHERE i.id = 1 AND {same}) AND {outbox.place} = {outbox.literal(identity.name)}"
+        here = f"{outbox.place} = {outbox.literal(identity.name)}"
+        return f"EXISTS (SELECT 1 FROM {self._table} i WHERE i.id = 1 AND {same}) AND {here}"
 
     def _row(self) -> Identity | None:
         outbox = self._connection.outbox
@@ -107,11 +108,13 @@ class IdentityTable:
             log.warning("innodb_flush_log_at_trx_commit is %d, so %s; set it to 1", setting, harm)
 
     def _add_owner(self) -> None:
-        """A subscriber without the column would stop, so it leaves a published table alone. Several relays may do this at once."""
+        """A subscriber without the column would stop, so it leaves a published table alone. Relays may do this at once."""
         connection, statement = self._connection, tables.adding_owner(self._table)
         is_postgresql = connection.outbox.kind == "postgresql"
         cause = "the table is in a publication, whose subscribers need the column first"
-        if not (is_postgresql and connection.query("SELECT 1 FROM pg_publication_tables WHERE tablename = 'ftq_outbox_identity'")):
+        if not (
+            is_postgresql and connection.query("SELECT 1 FROM pg_publication_tables WHERE tablename = 'ftq_outbox_identity'")
+        ):
             try:
                 connection.query(statement, seconds=_ALTER_SECONDS)
                 return

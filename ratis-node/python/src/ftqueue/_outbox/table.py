@@ -115,7 +115,9 @@ class Table(Connection):
             lengths = ", ".join(f"COALESCE({length.format(each)}, 0)" for each in readable.LARGE)
             longest = f"COALESCE({longest}, {'max' if kind == 'sqlite' else 'GREATEST'}({lengths}))"
         sql = f"SELECT id, token, {', '.join(columns)}, {longest} AS longest FROM {self.outbox.table()} o"
-        rows = self.query(f"{sql} WHERE {condition} AND {self.is_owned} AND {ON_PRIMARY[kind]} ORDER BY id LIMIT {_ROUND_ROWS}", durably)
+        rows = self.query(
+            f"{sql} WHERE {condition} AND {self.is_owned} AND {ON_PRIMARY[kind]} ORDER BY id LIMIT {_ROUND_ROWS}", durably
+        )
         if any(row["longest"] is None for row in rows):
             self._is_readable = True
             return self._list(condition, most_bytes, durably)

@@ -12,7 +12,9 @@ _TABLE = "ftq_outbox_identity"
 def add_owner(apps: object, editor: Any) -> None:
     about = editor.connection.introspection
     with editor.connection.cursor() as cursor:
-        if _TABLE in about.table_names(cursor) and all(each.name != "owner" for each in about.get_table_description(cursor, _TABLE)):
+        if _TABLE in about.table_names(cursor) and all(
+            each.name != "owner" for each in about.get_table_description(cursor, _TABLE)
+        ):
             cursor.execute(tables.adding_owner())
 
 
