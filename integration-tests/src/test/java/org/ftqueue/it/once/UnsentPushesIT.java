@@ -40,6 +40,7 @@ import org.ftqueue.outbox.Once;
 import org.ftqueue.outbox.relay.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,25 @@ class UnsentPushesIT {
                                         assertThat(items(client, queue)).isEmpty());
                         assertReceipts(client, "sent", "unsent");
                     });
+        }
+    }
+
+    @Test
+    void aJobThatFindsThemSendsThemThoughNobodyHasNamedTheDatabase() throws Exception {
+        List<NodeAddress> nodes =
+                startCluster((Path) releasesAndLanguages().toList().get(0).get()[0]);
+        makeRowsDue();
+        try (FtqClient client = FtqClient.connect(ClientOptions.of(nodes))) {
+            client.work(
+                            WorkOptions.of(RUN_AGAIN.toArray(String[]::new)).withCount(RUN_AGAIN.size()),
+                            item -> Once.run(database, item, "first", connection -> null))
+                    .ended()
+                    .get(Waits.SECONDS, TimeUnit.SECONDS);
+
+            assertThat(RUN_AGAIN)
+                    .allSatisfy(queue -> assertThat(items(client, queue + ".receipts"))
+                            .extracting(item -> Item.text(item.body()))
+                            .containsExactly("sent", "unsent"));
         }
     }
 

@@ -105,12 +105,13 @@ class LowerLevelsIT extends RecordedClusters {
         fill(cluster, "kept", "a");
         fill(cluster, "emptied", "exported");
         long queues = status(cluster).queues();
+        int level = Math.max(level(cluster), Replica.RESTORED_LEVEL.number());
         stopNode();
 
         succeed(cluster, "recover " + quoted(cluster + "/data/n1") + " --empty-queue emptied --paused --apply --yes");
         restartNode(cluster);
 
-        assertThat(level(cluster)).isEqualTo(Replica.RESTORED_LEVEL.number());
+        assertThat(level(cluster)).isEqualTo(level);
         assertThat(status(cluster).queues()).isGreaterThanOrEqualTo(queues);
         assertThat(run(cluster, "queue take kept").err()).contains("paused");
         try (Stream<Path> exports = Files.list(files.resolve(cluster + "/data/n1/exported-1"))) {

@@ -153,7 +153,8 @@ public final class OutboxTable {
         if (inScope.equals("TRUE")) {
             long nowMicros = statements
                     .query(
-                            "SELECT " + dialect().epochMicros("") + ", count(*) FROM " + name().identity(),
+                            "SELECT " + dialect().epochMicros("") + ", count(*) FROM " + name().identity() + " WHERE "
+                                    + dialect().onPrimary(),
                             row -> row.getLong(1))
                     .get(0);
             long agoMicros = TimeUnit.MILLISECONDS.toMicros(Clock.system().timeOfDayMillis() - millis + 2);
