@@ -445,6 +445,14 @@ class OrderTest(WithQueues):
             )
         self.assertEqual((self.bodies(), len(heard)), ([], len(all_rows())))
 
+    def test_a_pattern_adds_only_the_databases_to_which_the_thread_is_connected(self):
+        self.add_row("mysql", "opened", group="a")
+        with configured(OUTBOX_DATABASES=["default", "my*"]), mock.patch.object(_order, "_WAIT_SECONDS", 0):
+            using(plain, group="a").enqueue("connected")
+            connections["mysql"].close()
+            using(plain, group="a").enqueue("not connected")
+        self.assertEqual((self.bodies(), len(all_rows())), ([["not connected"]], 2))
+
     def test_other_pushes_overtake_and_most_need_no_statement(self):
         self.add_row("default", "row", group="a", unique="k")
         using(plain, group="b").enqueue("another group")

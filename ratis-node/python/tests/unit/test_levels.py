@@ -14,7 +14,7 @@ from tests.unit.fake import SAY_NOTHING, rejection
 from tests.unit.test_worker import ACK, GIVE_BACK, TAKE, WithEndlessQueue
 
 TOO_LOW = (
-    "WARNING:ftqueue:this worker needs level 9, and the cluster is at level 5;"
+    "WARNING:ftqueue:this worker needs level 10, and the cluster is at level 5;"
     " it takes no job until 'ftq cluster upgrade' raises the level"
 )
 COUNTED, UNCOUNTED, REJECTED = 1, 2, 3
@@ -48,7 +48,7 @@ class LevelWaitTest(WithEndlessQueue):
             ended = self.start(count=1, until_empty=True)
             self.await_polls()
             self.assertEqual((self.fake.commands(), self.reads(), ended.done()), ([], [b"\x45"], False))
-            self.fake.level = 9
+            self.fake.level = 10
             ended.result(LIMIT)
         self.assertEqual((logged.output, len(self.executed(ACK))), ([TOO_LOW], 1))
 
@@ -58,7 +58,7 @@ class LevelWaitTest(WithEndlessQueue):
             ended = self.start(count=1)
             self.await_polls()
             with self.fake.lock:
-                self.fake.level, self.fake.applied_index = 9, 1
+                self.fake.level, self.fake.applied_index = 10, 1
             ended.result(LIMIT)
 
     def test_a_node_without_a_leader_gets_reads_whose_refusal_leads_to_another_node(self):
@@ -69,7 +69,7 @@ class LevelWaitTest(WithEndlessQueue):
         eventually(lambda: len(self.reads()) > 1)
 
     def test_a_higher_level_is_enough(self):
-        self.fake.level = 9
+        self.fake.level = 11
         self.start(count=1).result(LIMIT)
 
     def test_a_stop_ends_the_wait_also_while_a_request_has_no_answer(self):
@@ -90,7 +90,7 @@ class LevelWaitTest(WithEndlessQueue):
             self.fake.nodes[0].disconnect()
             self.client.size("q")
 
-        self.fake.level = 9
+        self.fake.level = 10
         with self.assertLogs("ftqueue") as logged:
             self.start(restore)
             eventually(lambda: TOO_LOW in logged.output)
@@ -103,7 +103,7 @@ class LevelWaitTest(WithEndlessQueue):
             ended = self.threads.submit(queues.prepare, [], self.stop, prepared)
             self.await_polls()
             prepared.assert_not_called()
-            self.fake.level = 9
+            self.fake.level = 10
             self.assertTrue(ended.result(LIMIT))
         self.assertEqual((logged.output, prepared.call_count), ([TOO_LOW], 1))
 

@@ -40,6 +40,10 @@ class NoOutboxError(RuntimeError):
     """The database lacks the tables, or is a standby. That is normal for one that a worker knows but does not use."""
 
 
+class StandbyError(NoOutboxError):
+    """A standby or subscriber has answered."""
+
+
 def _no_tables() -> NoOutboxError:
     return NoOutboxError("the database lacks ftq_outbox or ftq_outbox_identity; create them with 'ftq outbox create-tables'")
 
@@ -214,7 +218,7 @@ class Connection:
         except Exception as error:
             if _STANDBY in str(error) or has_code(error, 1690):
                 remedy = "give the relay connections to the primary"
-                raise NoOutboxError(f"{_STANDBY} or subscriber, whose rows may have been pushed already; {remedy}") from error
+                raise StandbyError(f"{_STANDBY} or subscriber, whose rows may have been pushed already; {remedy}") from error
             if has_code(error, "42P01", 1146) or str(error).startswith("no such table"):
                 raise _no_tables() from error
             raise

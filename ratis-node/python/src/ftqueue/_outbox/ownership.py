@@ -64,13 +64,18 @@ class _Ownership(NamedTuple):
     def may_claim(self) -> bool:
         owner = self.identity.owner
         if not owner:
-            # An older release has relayed it. A restore pauses the checkpoint until an operator adopts it.
-            return not self.identity.is_copied and self._has_checkpoint(State.READY, State.BUSY)
+            # An older release has relayed it.
+            return not (self.identity.is_copied or self._is_restored()) and self._has_checkpoint(State.READY, State.BUSY)
         return (
             owner == UNCLAIMED
             or (owner.startswith(_TEMPORARY) and not owner.startswith(self.claim("")))
             or (self.cluster.adopts_restored and self._is_of_backup())
         )
+
+    def _is_restored(self) -> bool:
+        """No operator has adopted the backup's databases yet. Below level 10, only the pause tells of a restore."""
+        is_new = self.cluster.restored_from != 0 and not self.cluster.adopts_restored
+        return self._has_checkpoint(*(State if is_new else [State.PAUSED]))
 
     def _has_checkpoint(self, *states: State) -> bool:
         return self.cluster.queue is not None and self.cluster.queue.state in states
@@ -79,7 +84,7 @@ class _Ownership(NamedTuple):
         return self.identity.owner == _claim(self.cluster.restored_from, self.identity.name)
 
     def _awaits_adoption(self) -> bool:
-        return self._is_of_backup() or (not self.identity.owner and self._has_checkpoint(State.PAUSED))
+        return self._is_of_backup() or (not self.identity.owner and self._is_restored())
 
     def _former_name(self) -> str | None:
         name = self.identity.owner.partition(" ")[2] or self.identity.stored_name

@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 from ..errors import FtqError, MissingRight, Reason, RejectedError
 from . import checkpoint
 from .checkpoint import Cluster, State
-from .connection import NoOutboxError
+from .connection import NoOutboxError, StandbyError
 from .drivers import has_code
 from .identity import NoOwnerColumnError
 from .ownership import OtherOwnerError
@@ -245,7 +245,7 @@ class Relay:
         elif isinstance(error, OtherOwnerError):
             failure, line, level = str(error), f"{self._label}: {error}", logging.ERROR
             self._is_denied = self._is_foreign = self._must_refresh = True
-        elif has_code(error, "42501", 1142) or isinstance(error, NoOwnerColumnError):
+        elif has_code(error, "42501", 1142) or (self.outbox and isinstance(error, (NoOwnerColumnError, StandbyError))):
             self._is_denied = self._must_refresh = True
         elif self._lacks_tables and not self._table.identity.last:
             level = logging.DEBUG

@@ -60,6 +60,10 @@ class Options:
         """Tells whether this alias gets the backend's rows, and its workers relay them. A row does not name its cluster."""
         return matches(database, self._patterns)
 
+    def lists(self, database: str) -> bool:
+        """Tells whether this alias is named, and not only by a pattern."""
+        return database in self._patterns or database == self.own_database
+
     @property
     def databases(self) -> list[str]:
         """The named aliases that exist now."""

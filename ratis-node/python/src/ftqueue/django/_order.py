@@ -22,7 +22,8 @@ _FIRST_PAUSE_SECONDS, _LONGEST_PAUSE_SECONDS = 0.005, 0.05
 def wait_or_add_row(backend: Options, earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
     """Returns None when the earlier rows have left. If they stay, it commits the row behind them, and returns that alias.
 
-    Is called outside transactions. Raises the errors of the databases.
+    Is called outside transactions. Of the aliases that only a pattern names, it asks those to which this thread is connected.
+    Raises the errors of the databases.
     """
     try:
         asyncio.get_running_loop()
@@ -32,19 +33,20 @@ def wait_or_add_row(backend: Options, earlier: EarlierRows, row: Callable[[], Co
         # Django forbids statements on the thread of an event loop.
         with ThreadPoolExecutor(1, "ftqueue-order") as thread:
             return thread.submit(_on_own_thread, backend, earlier, row).result()
-    return _follow(backend, earlier, row)
+    in_use = {each.alias for each in connections.all(initialized_only=True) if each.connection}
+    return _follow([each for each in backend.databases if each in in_use or backend.lists(each)], earlier, row)
 
 
 def _on_own_thread(backend: Options, earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
     try:
-        return _follow(backend, earlier, row)
+        return _follow(backend.databases, earlier, row)
     finally:
         connections.close_all()
 
 
-def _follow(backend: Options, earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
+def _follow(aliases: list[str], earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
     deadline = None
-    for alias in backend.databases:
+    for alias in aliases:
         if not _outbox.is_supported(connections[alias]):
             continue
         with _with_autocommit(alias) as connection:

@@ -79,6 +79,8 @@ class OwnershipIT {
             a temporary | replica | new       | 0 | 0
             0.10.0      | same    | same      | 3 | 3
             0.10.0      | same    | new       | 0 | 0
+            0.10.0      | same    | restored  | 0 | 0
+            0.10.0      | same    | adopting  | 3 | 3
             0.10.0      | dump    | same      | 0 | 0
             """)
     void jobs(String claimant, String database, String cluster, long inJava, long inPython) throws Exception {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
@@ -70,11 +71,11 @@ public final class RecoveryPlan {
     /**
      * Makes the plan, and changes no file.
      *
-     * @param pauseNotes returns lines about a state whose queues are about to be paused
+     * @param stateNotes returns lines about the state, and is told whether its queues are about to be paused
      * @throws NodeStartException if the entry or a queue does not exist
      * @throws IOException one line, if the state cannot be rebuilt
      */
-    public RecoveryPlan(Recovery recovery, Changes changes, Function<Replica, List<String>> pauseNotes)
+    public RecoveryPlan(Recovery recovery, Changes changes, BiFunction<Replica, Boolean, List<String>> stateNotes)
             throws IOException {
         this.recovery = recovery;
         this.changes = changes;
@@ -96,7 +97,7 @@ public final class RecoveryPlan {
         failure.ifPresent(this::noteTimer);
         // An entry ends at its first exception, so each rehearsal shows only one more timer.
         int commonLines = lines.size();
-        while (rehearse(failed, pauseNotes).filter(this::noteTimer).isPresent()) {
+        while (rehearse(failed, stateNotes).filter(this::noteTimer).isPresent()) {
             lines.subList(commonLines, lines.size()).clear();
         }
     }
@@ -168,8 +169,8 @@ public final class RecoveryPlan {
     }
 
     /** Returns how the timers of the failed entry still fail. */
-    private Optional<BrokenState> rehearse(Optional<OrderedEntry> failed, Function<Replica, List<String>> pauseNotes)
-            throws IOException {
+    private Optional<BrokenState> rehearse(
+            Optional<OrderedEntry> failed, BiFunction<Replica, Boolean, List<String>> stateNotes) throws IOException {
         ReplayedChunks chunks = new ReplayedChunks();
         Replica state = replay(chunks);
         lostChunks = recovery.lostChunksOf(state, chunks);
@@ -178,8 +179,8 @@ public final class RecoveryPlan {
                 .filter(label -> !doubts.isEmpty() && !changes.emptied().contains(label))
                 .forEach(label -> lines.add("The waiting jobs of queue '" + label + "' lose their unique keys."));
         lines.addAll(emptyQueues(state));
+        lines.addAll(stateNotes.apply(state, pauses()));
         if (pauses()) {
-            lines.addAll(pauseNotes.apply(state));
             state.restoredQueues().pauseAll();
         }
         Optional<BrokenState> again = failed.map(entry ->

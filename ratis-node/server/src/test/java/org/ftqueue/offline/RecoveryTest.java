@@ -164,7 +164,7 @@ class RecoveryTest {
         try (Recovery recovery = Recovery.of(List.of(directories))) {
             RecoveryPlan.Changes changes =
                     new RecoveryPlan.Changes(OptionalLong.empty(), List.of(Label.of("jobs")), Optional.of(false));
-            return new RecoveryPlan(recovery, changes, state -> List.of()).doubts();
+            return new RecoveryPlan(recovery, changes, (state, paused) -> List.of()).doubts();
         }
     }
 

@@ -121,13 +121,23 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
         }
         try {
             Target target = relays.ofThisThread().orElse(relays.main());
-            return target.relay().awaitEarlierRows(queue, options, inMemory ? Duration.ZERO : WAIT_FOR_GROUP);
+            return target.relay()
+                    .awaitEarlierRows(queue, options, held().orElse(null), inMemory ? Duration.ZERO : WAIT_FOR_GROUP);
         } catch (SQLException e) {
             throw translated(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while earlier jobs of the group wait in ftq_outbox", e);
         }
+    }
+
+    /** Returns the connection that this thread keeps outside a transaction, unless it leads to a replica or another tenant. */
+    private Optional<Connection> held() throws SQLException {
+        Optional<Connection> held = HeldConnection.of(database);
+        return held.isPresent()
+                        && relays.ofThisThread().orElse(relays.main()).relay().isOf(held.get())
+                ? held
+                : Optional.empty();
     }
 
     private Target insert(Connection connection, QueueCommand command) throws SQLException, InterruptedException {
@@ -150,6 +160,11 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
         boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
         if (bound.isPresent() && !readOnly && OpenTransactions.isOnlyResource(database) && isWritable(bound.get())) {
             relay(commitOn(bound.get().getConnection(), command), true);
+            return;
+        }
+        Optional<Connection> held = held();
+        if (held.isPresent()) {
+            relay(commitOn(held.get(), command), false);
             return;
         }
         // The flag would route the connection to a replica.

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +47,8 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
@@ -395,6 +402,31 @@ class TransactionsTest {
             jobs.pushInGroup("late", "g", "closed");
             assertThat(ftq.texts("late")).containsExactly("at once", "opened", "closed");
         });
+    }
+
+    @Test
+    void aRequestWithAnOpenViewNeedsNoSecondConnectionForAGroup() {
+        application(true)
+                .withConfiguration(AutoConfigurations.of(HibernateJpaAutoConfiguration.class))
+                .run(context -> {
+                    FtqTemplate jobs = context.getBean(FtqTemplate.class);
+                    EntityManagerFactory factory = context.getBean(EntityManagerFactory.class);
+                    HikariDataSource pool = context.getBean(HikariDataSource.class);
+                    pool.setConnectionTimeout(250);
+                    List<Connection> others = new ArrayList<>();
+                    try (EntityManager view = factory.createEntityManager()) {
+                        TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(view));
+                        view.createNativeQuery("SELECT 1").getSingleResult();
+                        while (others.size() < pool.getMaximumPoolSize() - 1) {
+                            others.add(pool.getConnection());
+                        }
+                        jobs.pushInGroup("jobs", "g", "a");
+                    } finally {
+                        TransactionSynchronizationManager.unbindResource(factory);
+                        others.forEach(JdbcUtils::closeConnection);
+                    }
+                    assertThat(context.getBean(InMemoryFtq.class).texts("jobs")).containsExactly("a");
+                });
     }
 
     @Test

@@ -69,17 +69,24 @@ public final class RestoreNotes {
         } else {
             lines.add("workers get jobs as soon as the nodes run, because of --no-paused");
         }
-        if (state.restoredQueues().needsAdoption()) {
-            lines.add("outbox relays move no rows; unless this is a rehearsal, run: ftq outbox adopt --restored");
-        }
+        lines.addAll(adoption(state));
         return lines;
     }
 
-    /** Returns the lines for a recovered state whose queues are about to be paused. */
-    public static List<String> ofRecovery(Replica state) {
-        return steps(state, true).stream()
-                .map(line -> line.startsWith(PREFIX) ? line : Character.toUpperCase(line.charAt(0)) + line.substring(1))
-                .toList();
+    private static List<String> adoption(Replica state) {
+        return state.restoredQueues().needsAdoption()
+                ? List.of("outbox relays move no rows; unless this is a rehearsal, run: ftq outbox adopt --restored")
+                : List.of();
+    }
+
+    /** Returns the lines for a recovered state. Call it before the queues are paused. */
+    public static List<String> ofRecovery(Replica state, boolean paused) {
+        return (paused ? steps(state, true) : adoption(state))
+                .stream()
+                        .map(line -> line.startsWith(PREFIX)
+                                ? line
+                                : Character.toUpperCase(line.charAt(0)) + line.substring(1))
+                        .toList();
     }
 
     private static List<String> keys(Replica state) {

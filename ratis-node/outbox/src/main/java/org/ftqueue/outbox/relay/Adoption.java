@@ -96,18 +96,30 @@ public final class Adoption {
         return now;
     }
 
-    /** Replaces the old checkpoint with a copy. The original of a copied database may still use it. */
+    /**
+     * Replaces the old checkpoint with a copy, so that no relay has the current one. The original of a copied database may still use it.
+     */
     private void endRoundsInFlight() throws InterruptedException {
-        Optional<OutboxReport.Entry> old =
-                Checkpoint.state(client, oldLabel).filter(entry -> entry.state() == State.READY);
-        try {
-            if (old.isPresent()) {
-                Checkpoint current = Checkpoint.read(client, old.get());
-                current.replace(client, current.rows(), List.of());
+        long lost = -1;
+        while (true) {
+            Optional<OutboxReport.Entry> old =
+                    Checkpoint.state(client, oldLabel).filter(entry -> entry.state() == State.READY);
+            if (old.isEmpty()) {
+                return;
             }
-        } catch (RejectedException e) {
-            if (e.reason() != Reason.LEASE_LOST) {
-                throw e;
+            Checkpoint current = Checkpoint.read(client, old.get());
+            try {
+                if (current.number() == lost) {
+                    current.renew(client);
+                } else {
+                    current.replace(client, current.rows(), List.of());
+                }
+                return;
+            } catch (RejectedException e) {
+                if (e.reason() != Reason.LEASE_LOST) {
+                    throw e;
+                }
+                lost = current.number();
             }
         }
     }

@@ -276,7 +276,7 @@ public final class OutboxTable {
      * Returns the id of the last row up to this id that a push must not overtake: one of its queue with its group, or with the key that it
      * replaces. Returns 0 for none. It can also be that of an encoded push whose body has the same bytes.
      */
-    long lastRowBefore(Label queue, PushOptions options, long upToId) throws SQLException {
+    long lastRowBefore(@Nullable Connection held, Label queue, PushOptions options, long upToId) throws SQLException {
         List<String> encoded = new ArrayList<>();
         List<String> columns = new ArrayList<>();
         Dialect dialect = dialect();
@@ -292,7 +292,8 @@ public final class OutboxTable {
                 + dialect.onPrimary();
         // Only a table that has a row without push is known to have the readable columns.
         long[] last = statements
-                .query(
+                .queryOn(
+                        held,
                         "SELECT max(CASE WHEN " + String.join(" OR ", encoded)
                                 + " THEN id END), max(CASE WHEN push IS NULL THEN id END)" + ofQueue,
                         row -> new long[] {row.getLong(1), row.getLong(2)},
@@ -304,7 +305,9 @@ public final class OutboxTable {
         String sql = "SELECT max(id)" + ofQueue + " AND (" + String.join(" OR ", columns) + ")";
         return Math.max(
                 last[0],
-                statements.query(sql, row -> row.getLong(1), queue.toString()).get(0));
+                statements
+                        .queryOn(held, sql, row -> row.getLong(1), queue.toString())
+                        .get(0));
     }
 
     private static byte[] tagged(int tag, Label value) {

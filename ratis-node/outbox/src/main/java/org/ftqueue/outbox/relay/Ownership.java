@@ -102,12 +102,22 @@ record Ownership(Identity identity, OutboxReport report) {
     private boolean mayClaim() {
         String owner = identity.owner();
         if (owner.isEmpty()) {
-            // An older release has relayed it. A restore pauses the checkpoint until an operator adopts it.
-            return !identity.isCopied() && (hasCheckpoint(State.READY) || hasCheckpoint(State.BUSY));
+            // An older release has relayed it.
+            return !identity.isCopied()
+                    && !isRestoredWithCheckpoint()
+                    && (hasCheckpoint(State.READY) || hasCheckpoint(State.BUSY));
         }
         return owner.equals(IdentityTable.UNCLAIMED)
                 || (owner.startsWith(TEMPORARY) && !namesThisCluster())
                 || (cluster().adoptsRestored() && isOfBackup());
+    }
+
+    /** No operator has adopted the backup's databases yet. Below level 10, only the pause tells of a restore. */
+    private boolean isRestoredWithCheckpoint() {
+        return hasCheckpoint(State.PAUSED)
+                || (checkpoint().isPresent()
+                        && cluster().restoredFrom() != 0
+                        && !cluster().adoptsRestored());
     }
 
     private boolean hasCheckpoint(State state) {
@@ -135,7 +145,7 @@ record Ownership(Identity identity, OutboxReport report) {
         String owner;
         if (namesThisCluster()) {
             owner = "this cluster";
-        } else if (isOfBackup() || (cluster.isEmpty() && hasCheckpoint(State.PAUSED))) {
+        } else if (isOfBackup() || (cluster.isEmpty() && isRestoredWithCheckpoint())) {
             owner = "the cluster from which this one was restored";
         } else if (cluster.isEmpty()) {
             owner = "the cluster that has relayed it before 0.11.0";
@@ -151,7 +161,7 @@ record Ownership(Identity identity, OutboxReport report) {
 
     private OtherOwner refusal(OutboxTable table) throws SQLException {
         String remedy;
-        if (formerName().isEmpty() && (isOfBackup() || (identity.owner().isEmpty() && hasCheckpoint(State.PAUSED)))) {
+        if (formerName().isEmpty() && (isOfBackup() || (identity.owner().isEmpty() && isRestoredWithCheckpoint()))) {
             remedy = "unless this is a rehearsal, run: ftq outbox adopt --restored";
         } else {
             remedy =

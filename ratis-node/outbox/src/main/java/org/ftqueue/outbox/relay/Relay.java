@@ -199,16 +199,18 @@ public final class Relay implements AutoCloseable {
     /**
      * Waits for the rows that a direct push must not overtake: those of its queue with its group, or with the key that it replaces, which
      * are committed now. Returns false at the timeout.
+     *
+     * @param held the caller's connection, which has no transaction; null to take one from the pool
      */
-    public boolean awaitEarlierRows(Label queue, PushOptions options, Duration timeout)
+    public boolean awaitEarlierRows(Label queue, PushOptions options, @Nullable Connection held, Duration timeout)
             throws SQLException, InterruptedException {
         if ((options.group().isEmpty() && !options.replace()) || !hasFoundTables()) {
             return true;
         }
         long endNanos = clock.monotonicNanos() + timeout.toNanos();
-        for (long id = table.lastRowBefore(queue, options, Long.MAX_VALUE);
+        for (long id = table.lastRowBefore(held, queue, options, Long.MAX_VALUE);
                 id != 0;
-                id = table.lastRowBefore(queue, options, id)) {
+                id = table.lastRowBefore(held, queue, options, id)) {
             wake();
             if (clock.monotonicNanos() - endNanos >= 0 || closed.await(FIRST_BACKOFF_MILLIS, TimeUnit.MILLISECONDS)) {
                 return false;

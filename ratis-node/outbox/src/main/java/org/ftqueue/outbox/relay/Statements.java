@@ -193,6 +193,15 @@ public final class Statements {
                 .rows();
     }
 
+    /** As {@link #query}, on the caller's connection if there is one. */
+    <T> List<T> queryOn(@Nullable Connection held, String sql, Reader<T> reader, Object... parameters)
+            throws SQLException {
+        return held == null
+                ? query(sql, reader, parameters)
+                : autoCommitted(held, connection -> run(connection, TIMEOUT_SECONDS, sql, reader, parameters))
+                        .rows();
+    }
+
     /** As {@link #query}. When it returns, the commits of these rows are as durable as that of {@link #updateDurably}. */
     <T> List<T> queryDurable(String sql, Reader<T> reader, Object... parameters) throws SQLException {
         return connected(connection -> {
@@ -326,22 +335,26 @@ public final class Statements {
     /** Lends a connection on which each statement commits by itself. If the server is silent, the driver closes the connection. */
     public static <T> T autoCommitted(DataSource database, Work<T> work) throws SQLException {
         try (Connection connection = database.getConnection()) {
-            int timeoutMillis = connection.getNetworkTimeout();
-            boolean shortens = timeoutMillis == 0 || timeoutMillis > NETWORK_TIMEOUT_MILLIS;
-            if (shortens) {
-                connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+            return autoCommitted(connection, work);
+        }
+    }
+
+    private static <T> T autoCommitted(Connection connection, Work<T> work) throws SQLException {
+        int timeoutMillis = connection.getNetworkTimeout();
+        boolean shortens = timeoutMillis == 0 || timeoutMillis > NETWORK_TIMEOUT_MILLIS;
+        if (shortens) {
+            connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+        }
+        boolean autoCommit = connection.getAutoCommit();
+        try {
+            connection.setAutoCommit(true);
+            return work.on(connection);
+        } finally {
+            if (!autoCommit && !connection.isClosed()) {
+                connection.setAutoCommit(false);
             }
-            boolean autoCommit = connection.getAutoCommit();
-            try {
-                connection.setAutoCommit(true);
-                return work.on(connection);
-            } finally {
-                if (!autoCommit && !connection.isClosed()) {
-                    connection.setAutoCommit(false);
-                }
-                if (shortens && !connection.isClosed()) {
-                    connection.setNetworkTimeout(Runnable::run, timeoutMillis);
-                }
+            if (shortens && !connection.isClosed()) {
+                connection.setNetworkTimeout(Runnable::run, timeoutMillis);
             }
         }
     }

@@ -382,14 +382,14 @@ public abstract class OutboxCases {
                 PushOptions.NONE.inGroup(Label.of("key")), true,
                 PushOptions.NONE.inGroup(Label.of("cy")), true);
         for (PushOptions options : goes.keySet()) {
-            assertThat(relay.awaitEarlierRows(Label.of("jobs"), options, Duration.ZERO))
+            assertThat(relay.awaitEarlierRows(Label.of("jobs"), options, null, Duration.ZERO))
                     .as(options.toString())
                     .isEqualTo(goes.get(options));
         }
         try (relay) {
             relay.start();
             assertThat(relay.awaitEarlierRows(
-                            Label.of("jobs"), PushOptions.NONE.inGroup(Label.of("bob")), Duration.ofMinutes(2)))
+                            Label.of("jobs"), PushOptions.NONE.inGroup(Label.of("bob")), null, Duration.ofMinutes(2)))
                     .isTrue();
             assertThat(ftq.texts("jobs")).hasSize(3);
         }

@@ -288,8 +288,8 @@ public final class RecoverCommand extends ShellCommand {
     private Recovery.Recovered apply(Recovery recovery, List<String> notes) throws IOException {
         try {
             return recovery.applyChanged(Randomness.system().uuid(), allowLostChunks, state -> {
+                notes.addAll(RestoreNotes.ofRecovery(state, pause.pauses()));
                 if (pause.pauses()) {
-                    notes.addAll(RestoreNotes.ofRecovery(state));
                     state.restoredQueues().pauseAll();
                 }
             });
