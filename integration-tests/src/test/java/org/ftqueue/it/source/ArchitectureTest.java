@@ -87,7 +87,7 @@ class ArchitectureTest {
                     """),
             "core",
             rows("""
-                    report: VALUES
+                    report: VALUES internal.text
                     wire: VALUES internal.wire
                     ordering: VALUES internal
                     schedule: VALUES WIRE
@@ -142,7 +142,7 @@ class ArchitectureTest {
                     """),
             "outbox",
             rows("""
-                    outbox.relay: api client internal.env internal.queue internal.text internal.wire
+                    outbox.relay: api client internal.env internal.queue internal.text internal.wire internal.worker
                     outbox.once: api client internal.env internal.queue internal.text internal.wire internal.worker
                       outbox.relay
                     outbox: api client internal.worker outbox.once outbox.relay

@@ -54,7 +54,7 @@ class ShellArchitectureTest {
             commands("completion"),
             commands("definitions", "command.definitions.file", "command.queue"),
             commands("definitions.file", "command.queue"),
-            commands("doctor"),
+            commands("doctor", "command.outbox"),
             commands("group", "command.queue"),
             commands("install", "command.cert"),
             commands("labs"),
