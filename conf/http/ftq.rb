@@ -218,6 +218,30 @@ module Ftq
     end
   end
 
+  # Runs a block when this thread's transactions have committed. Active Record takes it for one of their records.
+  AfterCommit = Struct.new(:block) do
+    def self.run(&block)
+      return block.call unless defined?(ActiveRecord::Base)
+
+      handler = ActiveRecord::Base.connection_handler
+      pools = ActiveRecord.gem_version < Gem::Version.new("7.1") ? handler.all_connection_pools : handler.connection_pool_list(:all)
+      open = pools.filter_map(&:active_connection?).find { |connection| connection.current_transaction.joinable? }
+      open ? open.add_transaction_record(new(block)) : block.call
+    end
+
+    def committed!(**)
+      self.class.run(&block)
+    end
+
+    def before_committed!(*); end
+
+    def rolledback!(**); end
+
+    def trigger_transactional_callbacks?
+      true
+    end
+  end
+
   # Stops Rails 7.2 and later from deferring a job until after the transaction that its row must join.
   module JoinTransaction
     def enqueue_after_transaction_commit
@@ -328,16 +352,19 @@ module ActiveJob
       # Raises Ftq::PushError.
       def enqueue_at(job, time)
         record = record_of(job, time)
-        job.provider_job_id = destination.push(job.queue_name, [record]).first unless Ftq::Route.keep_retry(job, record, @outbox)
+        return if Ftq::Route.keep_retry(job, record, @outbox)
+
+        when_committed("7.2") { job.provider_job_id = destination.push(job.queue_name, [record]).first }
       end
 
       # Returns the number of jobs. Raises Ftq::PushError if some have failed; each of those has an enqueue_error, and the others are stored.
       def enqueue_all(jobs)
         pairs = jobs.map { |job| [job, record_of(job, job.scheduled_at)] }
-        pairs.group_by { |job, _| job.queue_name }.each { |queue, of_queue| push_in_slices(queue, of_queue) }
-        errors = jobs.filter_map(&:enqueue_error)
-        raise errors.first, "#{errors.size} of #{jobs.size} jobs failed to enqueue: #{errors.first.message}" if errors.any?
-
+        when_committed("8.1.2") do
+          pairs.group_by { |job, _| job.queue_name }.each { |queue, of_queue| push_in_slices(queue, of_queue) }
+          errors = jobs.filter_map(&:enqueue_error)
+          raise errors.first, "#{errors.size} of #{jobs.size} jobs failed to enqueue: #{errors.first.message}" if errors.any?
+        end
         jobs.size
       end
 
@@ -357,6 +384,11 @@ module ActiveJob
       end
 
       private
+
+      # Lets a job that cannot join the open transactions wait for their commits. From this version on, Rails does that itself.
+      def when_committed(version, &push)
+        ActiveJob.gem_version >= Gem::Version.new(version) || joins_transaction? ? push.call : Ftq::AfterCommit.run(&push)
+      end
 
       def destination
         @outbox&.writable? ? @outbox : @client

@@ -71,12 +71,17 @@ end
 transaction(rollback: true) { TextJob.perform_later("rolled back") }
 check %w[first second], take_rows
 
-# A row commits by itself after a commit, and Rails still defers a job for another database.
+# A row commits by itself after a commit, and a job waits for the commit of another database.
 Order.create!
 OtherRecord.transaction do
   check true, deferred?(TextJob)
   TextJob.perform_later("other")
-  check DEFERS ? 1 : 2, sql.select_value("SELECT COUNT(*) FROM #{TABLE}")
+  check 1, sql.select_value("SELECT COUNT(*) FROM #{TABLE}")
+end
+OtherRecord.transaction do
+  TextJob.perform_later("rolled back")
+  TextJob.queue_adapter.enqueue_all([TextJob.new("rolled back")]) unless DEFERS
+  raise ActiveRecord::Rollback
 end
 check ["after commit", "other"], take_rows
 

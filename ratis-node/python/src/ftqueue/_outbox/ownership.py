@@ -81,7 +81,8 @@ class _Ownership(NamedTuple):
         return self.cluster.queue is not None and self.cluster.queue.state in states
 
     def _is_of_backup(self) -> bool:
-        return self.identity.owner == _claim(self.cluster.restored_from, self.identity.name)
+        """A database that the original has adopted since has a new label, which this cluster lacks."""
+        return self._has_checkpoint(*State) and self.identity.owner == _claim(self.cluster.restored_from, self.identity.name)
 
     def _awaits_adoption(self) -> bool:
         return self._is_of_backup() or (not self.identity.owner and self._is_restored())

@@ -57,6 +57,7 @@ class OwnershipIT {
             a cluster   | same    | restored  | 0 | 0
             a cluster   | same    | adopting  | 3 | 3
             a cluster   | same    | temporary | 0 | 0
+            a cluster   | readopted | adopting | 0 | 0
             a cluster   | dump    | same      | 0 | 0
             a cluster   | dump    | new       | 0 | 0
             a cluster   | dump    | restored  | 0 | 0
@@ -108,6 +109,7 @@ class OwnershipIT {
                 case "dump" -> after("CREATE DATABASE copy_of_" + name + " TEMPLATE " + name, "copy_of_" + name);
                 case "renamed" -> after("ALTER DATABASE " + name + " RENAME TO new_" + name, "new_" + name);
                 case "replica" -> subscriberOf(name);
+                case "readopted" -> withNewLabel(original);
                 default -> original;
             };
             if (cluster.equals("restored") || cluster.equals("adopting")) {
@@ -139,6 +141,12 @@ class OwnershipIT {
         assertThat(failure)
                 .matches(jobs > 0 ? "" : ".*(\\(waiting: 3\\).*ftq outbox adopt --|standby or subscriber).*");
         return jobs;
+    }
+
+    /** As after its owner has taken it back from a rehearsal. */
+    private static DataSource withNewLabel(DataSource database) throws SQLException {
+        Sql.run(database, "UPDATE ftq_outbox_identity SET checkpoint_queue = 'ftq.outbox.0123456789abcdef'");
+        return database;
     }
 
     /** The replica's row has its own name, as under the same name on another server. */

@@ -128,8 +128,10 @@ record Ownership(Identity identity, OutboxReport report) {
         return identity.owner().startsWith(claim(cluster(), ""));
     }
 
+    /** A database that the original has adopted since has a new label, which this cluster lacks. */
     private boolean isOfBackup() {
-        return identity.owner().equals(claim(cluster().restoredFrom(), identity.name()));
+        return checkpoint().isPresent()
+                && identity.owner().equals(claim(cluster().restoredFrom(), identity.name()));
     }
 
     /** Returns the name under which the outbox was claimed, if the database has another one now. */

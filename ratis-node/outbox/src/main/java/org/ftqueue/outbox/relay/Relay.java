@@ -398,7 +398,8 @@ public final class Relay implements AutoCloseable {
 
     private void failed(Throwable e) {
         // MariaDB's driver names the connection, which would make each attempt a new failure.
-        String cause = e.toString().replaceAll("\\(conn=\\d+\\) ", "");
+        String cause = (e instanceof Statements.OnStandby ? String.valueOf(e.getMessage()) : e.toString())
+                .replaceAll("\\(conn=\\d+\\) ", "");
         boolean denied = e instanceof RejectedException refusal && refusal.reason() == Reason.ACCESS_DENIED;
         boolean barred = denied || e instanceof Ownership.OtherOwner;
         if (barred) {

@@ -83,7 +83,12 @@ final class AdoptCommand extends ShellCommand {
 
     private ExitCode adopt(Adoption adoption, DatabaseUrl url, Invocation shell)
             throws SQLException, InterruptedException {
-        if (adoption.isOwn()) {
+        if (adoption.isOwn() && dropRows && adoption.waitingRows() > 0) {
+            throw new Failure(
+                    ExitCode.REJECTED,
+                    "this cluster owns " + url
+                            + " already, so no row was deleted; if it is a copy under the same name, empty ftq_outbox and ftq_outbox_identity in it");
+        } else if (adoption.isOwn()) {
             shell.output().remark("ftq: this cluster owns " + url + " already, so nothing was done");
             return ExitCode.APPLIED;
         }
@@ -129,6 +134,9 @@ final class AdoptCommand extends ShellCommand {
         }
         shell.confirm("take the databases of the cluster from which this one was restored, whose relays then stop");
         Operations.Done done = operations.change(new ChangeClaims(ChangeClaims.Change.ADOPT_RESTORED));
+        shell.output()
+                .remark(
+                        "the relays now take the backup's databases; any other needs --database, as its relay's log says");
         return operations.print(
                 done, Field.everywhere("databases", report.checkpoints().size()));
     }

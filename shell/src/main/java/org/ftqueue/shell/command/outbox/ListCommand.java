@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.outbox;
 
+import java.util.HexFormat;
 import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.internal.queue.OutboxReport.Entry;
 import org.ftqueue.shell.environment.ExitCode;
@@ -36,7 +37,12 @@ final class ListCommand extends ReadingCommand {
 
     @Override
     protected ExitCode run(Invocation shell) {
-        return shell.print(
-                DATABASES.of("databases", Checkpoints.all(new Operations(shell)).checkpoints()));
+        OutboxReport report = Checkpoints.all(new Operations(shell));
+        if (shell.output().forPeople()) {
+            shell.output()
+                    .remark("as an owner of databases, this cluster has the id "
+                            + HexFormat.of().toHexDigits(report.owner().id()));
+        }
+        return shell.print(DATABASES.of("databases", report.checkpoints()));
     }
 }
