@@ -16,6 +16,7 @@ import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.outbox.relay.Sql;
 import org.ftqueue.testing.GuardedNode;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,8 +28,13 @@ class AdoptIT {
     @RegisterExtension
     static final Desk DESK = new Desk();
 
-    private final InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(DESK.home())
-            .with("FTQ_CONNECT", NodeAddress.join(DESK.cluster().addresses())));
+    private InProcessFtq ftq;
+
+    @BeforeEach
+    void connect() {
+        ftq = new InProcessFtq(UserEnvironment.at(DESK.home())
+                .with("FTQ_CONNECT", NodeAddress.join(DESK.cluster().addresses())));
+    }
 
     @ParameterizedTest
     @CsvSource({"--send-rows, 1", "--drop-rows, 0"})
