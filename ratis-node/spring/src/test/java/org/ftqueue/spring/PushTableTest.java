@@ -292,7 +292,7 @@ class PushTableTest {
                         jpa ? AutoConfigurations.of(HibernateJpaAutoConfiguration.class) : AutoConfigurations.of())
                 .withPropertyValues("spring.datasource.hikari.auto-commit=" + autoCommit)
                 .run(context -> {
-                    assertThat(wrongCells(context, outbox, cell -> true)).isEmpty();
+                    assertThat(wrongCells(context, cell -> true)).isEmpty();
                     assertThatAPushAfterARollbackArrivesOrIsAnError(context);
                 });
     }
@@ -301,7 +301,7 @@ class PushTableTest {
     void eachCellWithOneConnectionHasItsJobsOnSqlite(@TempDir Path directory) {
         shop(true)
                 .withPropertyValues("spring.datasource.url=jdbc:sqlite:" + directory.resolve("shop.db"))
-                .run(context -> assertThat(wrongCells(context, true, Cell::needsOneConnection))
+                .run(context -> assertThat(wrongCells(context, Cell::needsOneConnection))
                         .isEmpty());
     }
 
@@ -370,7 +370,7 @@ class PushTableTest {
                 .withBean(Shop.class);
     }
 
-    private static List<String> wrongCells(BeanFactory beans, boolean outbox, Predicate<Cell> chosen) {
+    private static List<String> wrongCells(BeanFactory beans, Predicate<Cell> chosen) {
         InMemoryFtq ftq = beans.getBean(InMemoryFtq.class);
         request(beans, chosen);
         for (int cell = 0; cell < CELLS.size(); cell++) {

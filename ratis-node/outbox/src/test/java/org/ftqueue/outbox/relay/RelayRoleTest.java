@@ -313,7 +313,7 @@ public class RelayRoleTest {
             assertThat(size("jobs")).isEqualTo(row);
             assertThat(statements).hasValueLessThan(40);
             node.advance(5_000);
-            nowMillis += 5_000;
+            nowMillis = 1_000 + 5_000L * row;
         }
         assertThat(Sql.run(database, "SELECT refusal FROM ftq_outbox"))
                 .hasSize(400)
