@@ -63,6 +63,9 @@ public interface StateMemory {
     /** Returns how a command or a step of a schedule would take space if it were applied next. Asked only while space is short. */
     List<Claim> claims(Envelope request);
 
+    /** Returns about how much heap a command would add if it were applied next. Asked only about large ones. */
+    long addedBytes(Envelope request);
+
     /** Freezes the queues, and returns a computation that passes over all of them. It may run on any thread. */
     Supplier<SpaceOwner.Largest> largestOwners();
 

@@ -365,6 +365,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public synchronized long addedBytes(Envelope request) {
+        return host.addedBytes(request);
+    }
+
+    @Override
     public synchronized Supplier<SpaceOwner.Largest> largestOwners() {
         return host.largestOwners();
     }

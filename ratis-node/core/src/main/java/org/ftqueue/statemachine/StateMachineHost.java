@@ -598,6 +598,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     @Override
+    public long addedBytes(Envelope request) {
+        return queues.addedBytes(request);
+    }
+
+    @Override
     public Supplier<SpaceOwner.Largest> largestOwners() {
         Supplier<Stream<SpaceOwner>> owners = owners();
         return () -> SpaceRanking.of(owners.get());

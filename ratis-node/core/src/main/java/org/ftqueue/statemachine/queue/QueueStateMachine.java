@@ -470,6 +470,11 @@ public final class QueueStateMachine implements StateMachine {
         return Claims.of(request, queues, scheduled, nowNanos);
     }
 
+    /** As {@link Claims#addedBytes}. */
+    public long addedBytes(Envelope request) {
+        return Claims.addedBytes(request, queues, scheduled, nowNanos);
+    }
+
     /** Returns a computation for any thread, which lists the owners of all {@link #heldBytes} as they are now. */
     public Supplier<Stream<SpaceOwner>> owners() {
         QueueOwners frozen = QueueOwners.of(queues, scheduled.heldBytes());

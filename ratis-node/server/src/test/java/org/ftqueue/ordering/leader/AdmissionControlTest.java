@@ -101,6 +101,11 @@ class AdmissionControlTest {
         }
 
         @Override
+        public long addedBytes(Envelope request) {
+            return 0;
+        }
+
+        @Override
         public List<Claim> claims(Envelope request) {
             return ADDING.contains(request) ? List.of(Claim.withoutQueue(Claim.Purpose.DATA)) : List.of();
         }

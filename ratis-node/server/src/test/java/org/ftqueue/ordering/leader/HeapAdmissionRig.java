@@ -108,7 +108,10 @@ abstract class HeapAdmissionRig extends BatcherRig {
 
         Outcome send(QueueCommand command) {
             Outcome outcome = one(next(command, true));
-            number -= is(outcome, Reason.NO_SPACE) || is(outcome, Reason.BUSY) ? 1 : 0;
+            number -= outcome instanceof Outcome.Rejected refusal
+                            && refusal.position().isEmpty()
+                    ? 1
+                    : 0;
             return outcome;
         }
     }

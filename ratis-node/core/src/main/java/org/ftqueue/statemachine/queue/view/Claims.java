@@ -144,39 +144,51 @@ public final class Claims {
 
     /** Returns the claims of a command or a step of a schedule; none for any other request. For the thread that may read the queues. */
     public static List<Claim> of(Envelope request, QueueTable queues, ScheduledPushes schedules, long nowNanos) {
+        if (request.kind() == Envelope.Kind.COMMAND && request.machine() == Machine.CHAT) {
+            return ChatCodec.adds(request.command()) ? List.of(Claim.withoutQueue(Purpose.DATA)) : List.of();
+        }
+        return counted(request, queues, schedules, nowNanos).map(Claims::all).orElse(List.of());
+    }
+
+    /** Returns about how much heap the items, keys and records of such a request would take. */
+    public static long addedBytes(Envelope request, QueueTable queues, ScheduledPushes schedules, long nowNanos) {
+        return counted(request, queues, schedules, nowNanos)
+                .map(claims -> claims.requestBytes)
+                .orElse(0L);
+    }
+
+    private static Optional<Claims> counted(
+            Envelope request, QueueTable queues, ScheduledPushes schedules, long nowNanos) {
         byte[] bytes = request.command();
         try {
             if (request.kind() == Envelope.Kind.SCHEDULE) {
-                return schedules
-                        .definitionOf(Step.decode(bytes).name())
-                        .map(schedule -> {
-                            QueueCommand push = new QueueCommand.Push(
-                                    QueueRef.of(schedule.queue()), List.of(schedule.item()), schedule.options());
-                            return new Claims(queues, schedules, nowNanos, List.of(push), schedule.item().length).all();
-                        })
-                        .orElse(List.of());
-            } else if (request.kind() != Envelope.Kind.COMMAND) {
-                return List.of();
-            } else if (request.machine() == Machine.QUEUE) {
-                return new Claims(
-                                queues,
-                                schedules,
-                                nowNanos,
-                                QueueOps.steps(QueueOps.decodeCommand(bytes)),
-                                bytes.length)
-                        .all();
+                return schedules.definitionOf(Step.decode(bytes).name()).map(schedule -> {
+                    QueueCommand push = new QueueCommand.Push(
+                            QueueRef.of(schedule.queue()), List.of(schedule.item()), schedule.options());
+                    return new Claims(queues, schedules, nowNanos, List.of(push), schedule.item().length).counted();
+                });
             }
-            return request.machine() == Machine.CHAT && ChatCodec.adds(bytes)
-                    ? List.of(Claim.withoutQueue(Purpose.DATA))
-                    : List.of();
+            return request.kind() == Envelope.Kind.COMMAND && request.machine() == Machine.QUEUE
+                    ? Optional.of(new Claims(
+                                    queues,
+                                    schedules,
+                                    nowNanos,
+                                    QueueOps.steps(QueueOps.decodeCommand(bytes)),
+                                    bytes.length)
+                            .counted())
+                    : Optional.empty();
         } catch (WireException malformed) {
-            return List.of();
+            return Optional.empty();
         }
     }
 
-    private List<Claim> all() {
+    private Claims counted() {
         operations.forEach(this::count);
         steps.forEach(this::countInFairQueue);
+        return this;
+    }
+
+    private List<Claim> all() {
         steps.forEach(this::claimCheckpoint);
         if (settlesLostLease && !leases) {
             return List.of(Claim.withoutQueue(Purpose.LOST_LEASE));

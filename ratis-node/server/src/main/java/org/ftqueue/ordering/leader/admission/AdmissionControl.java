@@ -34,6 +34,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
     private final ReserveAdmission reserves;
     private final SessionAdmission sessions;
     private final ConversionAdmission conversions;
+    private final SizeAdmission sizes;
 
     /** The sum of {@link Demand#mostBytes} over the requests in flight. */
     private final AtomicLong inFlightBytes = new AtomicLong();
@@ -46,6 +47,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
         this.gauge = gauge;
         this.state = state;
         this.conversions = new ConversionAdmission(state);
+        this.sizes = new SizeAdmission(state);
         this.refusals = new Refusals(state, clock);
         this.log = new LogAdmission(state, refusals, new AtomicLong());
         this.reserves = new ReserveAdmission(state, refusals, new LeaseWindows(clock), new JobAdvances(clock));
@@ -119,6 +121,7 @@ public final class AdmissionControl implements EntryAdmission.Source {
                 return DEFER;
             }
             Decision decision = conversions.objection(pressure, request);
+            decision = decision == null ? sizes.objection(pressure, request, demand, pendingBytes()) : decision;
             decision = decision == null ? judge(request, demand) : decision;
             if (decision instanceof Admit) {
                 loggedBytes += log.count(request, demand);
