@@ -297,7 +297,9 @@ public enum FaultKind {
         }
     },
     OLD_IMAGE(
-            "a node returns from an older copy of its disk, and elects a leader that lacks acknowledged items", 0, 0) {
+            "a node returns from an older copy of its disk, beside a node that knows that, and one that does not",
+            0,
+            0) {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
             return new SecondCluster(cluster, new OldImage(random.nextInt(1, 300), random.nextInt(300)));

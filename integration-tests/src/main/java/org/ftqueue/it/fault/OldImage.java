@@ -1,5 +1,7 @@
 package org.ftqueue.it.fault;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +17,13 @@ import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.ordering.raft.disk.CommitsFile;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
 
 /**
- * Restores a follower from an older copy of its directory, twice. The first time its leader must warn. The second time it forms a majority
- * with a node that was down, and the third node has the only copy of some items. That node must exit, refuse to start again, and name the
- * command that brings the items back.
+ * Restores a follower from an older copy of its directory, three times. The first time its leader must warn. Then it meets a node that was
+ * down, and the third node has the only copy of some items. While the node that was down knows of the loss, the two must elect nobody.
+ * Without that knowledge they do. The third node must then exit, refuse to start again, and name the command that brings the items back.
  *
  * @param items      pushed one by one before the restore; with enough of them, the third node has a snapshot beyond the fork
  * @param laterItems pushed one by one after it
@@ -48,11 +52,14 @@ record OldImage(int items, int laterItems) implements SecondCluster.Experiment {
                 cluster.nodes().stream().filter(node -> !node.equals(restored)).toList();
         NodeId keeper = others.get(0);
         NodeId absent = others.get(1);
+        requireWaiting(cluster, restored, image, keeper, absent);
+
         cluster.terminate(absent);
         push(cluster, items);
         cluster.awaitCaughtUp(keeper);
         cluster.terminate(keeper);
         restore(cluster, restored, image);
+        FileTree.delete(directoryOf(cluster, absent).commits());
         cluster.restart(absent);
         push(cluster, laterItems);
 
@@ -72,6 +79,42 @@ record OldImage(int items, int laterItems) implements SecondCluster.Experiment {
         if (term.equals(cluster.status(leader).map(NodeStatus::term))
                 && !cluster.log(leader).contains(restored + " had acknowledged entry")) {
             throw new ViolationException(leader + " did not warn that " + restored + " has lost acknowledged entries");
+        }
+    }
+
+    private static void requireWaiting(TestCluster cluster, NodeId restored, Path image, NodeId keeper, NodeId absent) {
+        long known = cluster.status(restored).orElseThrow().appliedIndex();
+        Awaitility.await(absent + " to store how far " + restored + " has committed")
+                .atMost(Fault.PATIENCE)
+                .until(() ->
+                        CommitsFile.read(directoryOf(cluster, absent)).getOrDefault(restored.value(), 0L) >= known);
+        cluster.kill(absent);
+        push(cluster, 0);
+        cluster.kill(keeper);
+        restore(cluster, restored, image);
+        int logged = cluster.log(absent).length();
+        cluster.restart(absent);
+        Awaitility.await(absent + " to warn or to have a leader")
+                .atMost(Fault.PATIENCE)
+                .until(() -> cluster.log(absent).substring(logged).contains(restored + " had committed entry")
+                        || hasLeader(cluster, absent));
+        if (hasLeader(cluster, absent)) {
+            throw new ViolationException("an older copy of the disk of " + restored + " has decided an election");
+        }
+        cluster.restart(keeper);
+        push(cluster, 0);
+        cluster.nodes().forEach(cluster::awaitCaughtUp);
+    }
+
+    private static boolean hasLeader(TestCluster cluster, NodeId node) {
+        return cluster.status(node).flatMap(NodeStatus::leader).isPresent();
+    }
+
+    private static RaftDirectory directoryOf(TestCluster cluster, NodeId node) {
+        try {
+            return RaftDirectory.in(cluster.dataOf(node).resolve("raft")).get(0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

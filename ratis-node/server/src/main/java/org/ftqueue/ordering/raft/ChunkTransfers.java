@@ -23,6 +23,7 @@ import org.ftqueue.ordering.SearchResult;
 import org.ftqueue.ordering.leader.MajorityClock;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.guard.ForkGuard;
+import org.ftqueue.ordering.raft.guard.OlderCopies;
 import org.ftqueue.ordering.raft.guard.PeerServices;
 import org.ftqueue.ordering.raft.rpc.LogPins;
 import org.ftqueue.ordering.raft.transfer.BacklogCopy;
@@ -58,6 +59,7 @@ final class ChunkTransfers implements AutoCloseable {
             StorageMaintenance storage,
             ProgressWatch progress,
             ForkGuard forks,
+            OlderCopies copies,
             LongSupplier appliedIndex,
             LongSupplier addedBytes,
             MajorityClock clock,
@@ -82,7 +84,14 @@ final class ChunkTransfers implements AutoCloseable {
                 () -> Optional.ofNullable(storage.snapshots().latest()),
                 clock,
                 events);
-        new PeerServices(this::answer, exchange, pins, storage.followerSpace(), progress.gate(), Optional.of(forks))
+        new PeerServices(
+                        this::answer,
+                        exchange,
+                        pins,
+                        storage.followerSpace(),
+                        progress.gate(),
+                        Optional.of(forks),
+                        Optional.of(copies))
                 .addTo(parameters);
         store.repairFrom(exchange::repair);
     }

@@ -55,6 +55,7 @@ import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.PurgedSegments;
 import org.ftqueue.ordering.raft.guard.AppliedTerms;
 import org.ftqueue.ordering.raft.guard.ForkGuard;
+import org.ftqueue.ordering.raft.guard.OlderCopies;
 import org.ftqueue.ordering.raft.guard.RatisInternals;
 import org.ftqueue.ordering.raft.rpc.Participants;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
@@ -100,6 +101,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ScheduledExecutorService termsWriter =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-terms"));
     private final AppliedTerms terms = new AppliedTerms();
+    private final OlderCopies copies;
     private final ExecutorService submitter = Executors.newSingleThreadExecutor(this::submitterThread);
     private final ExecutorService paging = Executors.newSingleThreadExecutor(DaemonThreads.named("pager"));
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -214,6 +216,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.progress = new ProgressWatch(raftMember.node(), clock, events);
         this.diskWatch = new DiskWatch(disk, progress, clock, events);
         diskWatch.pace().addTo(parameters);
+        this.copies = new OlderCopies(events);
         this.transfers = new ChunkTransfers(
                 raftMember,
                 config.throughGrpc(),
@@ -222,6 +225,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 disk,
                 progress,
                 new ForkGuard(terms, why -> halt(why, null), events),
+                copies,
                 stateMachine::deliveredIndex,
                 services::addedBytes,
                 clock,
@@ -313,6 +317,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 .start(timer, LeaderServices.EXPIRY_MILLIS, LeaderServices.EXPIRY_MILLIS);
         transfers.begin(timer, this::leadsAtLevelThree);
         RaftServer.Division division = server.getDivision(group.getGroupId());
+        new PeriodicTask("store the commits of its peers", () -> copies.store(division), events::warning)
+                .start(termsWriter, 0, ProgressWatch.LOOK_MILLIS);
         StalledLeader stalled =
                 new StalledLeader(division, transfers.messages(), admin, successors, this::membership, events);
         diskWatch.start(division, machine::installing, transfers.messages(), stalled, this::handOverTo, this::hear);

@@ -3,12 +3,16 @@ package org.ftqueue.ordering.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.ordering.raft.ThreeEngines.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.ratis.server.impl.RaftTraffic;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -18,9 +22,11 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.ordering.raft.disk.CommitsFile;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 
 /** One node comes back from an older copy of its directory, while another was down. Only the third has the newest entries. */
 @Timeout(Waits.TEST_SECONDS)
@@ -45,8 +52,24 @@ class OldImageTest {
     private NodeId absent;
     private long imageTerm;
 
+    private final Logger events = (Logger) LoggerFactory.getLogger("org.ftqueue.node");
+    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+
+    @BeforeEach
+    void listen() {
+        lines.list = new CopyOnWriteArrayList<>();
+        lines.start();
+        events.addAppender(lines);
+    }
+
+    private boolean hasWarnedOf(NodeId node) {
+        return lines.list.stream()
+                .anyMatch(line -> line.getFormattedMessage().contains("node " + node + " had committed entry"));
+    }
+
     @AfterEach
     void stop() throws IOException {
+        events.detachAppender(lines);
         cluster.close();
     }
 
@@ -83,6 +106,49 @@ class OldImageTest {
         cluster.awaitServing(cluster.all());
     }
 
+    @ParameterizedTest(name = "through gRPC: {0}")
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
+    void aNodeThatKnowsOfTheLossWaitsForTheKeeper(boolean grpc) throws Exception {
+        takeImage(grpc);
+        long last = leaveAbsentBehind();
+        cluster.stop(keeper);
+        restore();
+        cluster.start(absent);
+
+        await().until(() -> hasWarnedOf(restored));
+        assertThat(cluster.all()).noneMatch(id -> cluster.division(id).getInfo().isLeader());
+        cluster.start(keeper);
+
+        cluster.awaitServing(cluster.all());
+        cluster.awaitApplied(restored, last);
+        assertThat(cluster.halted).isEmpty();
+    }
+
+    @Test
+    void twoOlderCopiesElectTheKeeperTogether() throws Exception {
+        takeImage(false);
+        cluster.stop(absent);
+        copy(data.resolve(absent.value()), data.resolve("second image"));
+        cluster.start(absent);
+        cluster.awaitServing(cluster.all());
+        long last = lastIndex(keeper);
+        await().until(() ->
+                CommitsFile.read(cluster.directory(keeper)).values().stream().allMatch(index -> index >= last));
+        cluster.stop(keeper);
+        cluster.stop(absent);
+        restore();
+        FileTree.delete(data.resolve(absent.value()));
+        copy(data.resolve("second image"), data.resolve(absent.value()));
+
+        cluster.start(keeper);
+        await().until(() -> hasWarnedOf(restored));
+        cluster.start(absent);
+
+        cluster.awaitServing(cluster.all());
+        cluster.awaitApplied(restored, last);
+        assertThat(cluster.halted).isEmpty();
+    }
+
     /** The restored node has forgotten its vote, so the others use the keeper's last term again, unless their votes are split. */
     @Test
     void aTermWithTwoLeadersIsAFork() throws Exception {
@@ -106,7 +172,7 @@ class OldImageTest {
         cluster.awaitServing(cluster.all());
         cluster.stop(keeper);
         restore();
-        cluster.start(absent);
+        startAbsentWithoutKnowledge();
         NodeId leader;
         try (var traffic = new RaftTraffic()) {
             traffic.drop(request -> request.entries() > 0);
@@ -168,8 +234,23 @@ class OldImageTest {
     private void forgetWithoutKeeper() throws IOException {
         cluster.stop(keeper);
         restore();
-        cluster.start(absent);
+        startAbsentWithoutKnowledge();
         cluster.awaitServing(List.of(restored, absent));
+    }
+
+    /** As if the image were newer than its last news of the restored node. */
+    private void startAbsentWithoutKnowledge() throws IOException {
+        Files.deleteIfExists(cluster.directory(absent).commits());
+        cluster.start(absent);
+    }
+
+    /** Returns the last entry, which only the keeper has. The absent node is behind, but knows that the image is older. */
+    private long leaveAbsentBehind() throws Exception {
+        long known = lastIndex(keeper);
+        await().until(() -> CommitsFile.read(cluster.directory(absent)).getOrDefault(restored.value(), 0L) >= known);
+        cluster.stop(absent);
+        cluster.awaitServing(cluster.all());
+        return lastIndex(keeper);
     }
 
     private void assertKeeperHalts() throws IOException {

@@ -157,6 +157,11 @@ public record RaftDirectory(Path root) {
         return root.resolve("terms");
     }
 
+    /** The {@link CommitsFile}. */
+    public Path commits() {
+        return root.resolve("commits");
+    }
+
     /** The {@link ForgottenMark}. */
     Path forgotten() {
         return root.resolve("forgotten");

@@ -19,6 +19,7 @@ import org.ftqueue.ordering.raft.rpc.SnapshotChunks;
  *
  * @param messages answers what other nodes send with {@link PeerMessages}
  * @param forks    empty if nobody notes what the server applies
+ * @param copies   the same
  */
 public record PeerServices(
         Answering messages,
@@ -26,12 +27,13 @@ public record PeerServices(
         LogPins pins,
         LogSpace space,
         StallGate gate,
-        Optional<ForkGuard> forks) {
+        Optional<ForkGuard> forks,
+        Optional<OlderCopies> copies) {
     private static final String KEY = "ftq.services";
 
     /** Of a server whose progress nobody watches. */
     public PeerServices(Answering messages, SnapshotChunks chunks, LogPins pins, LogSpace space) {
-        this(messages, chunks, pins, space, new StallGate(), Optional.empty());
+        this(messages, chunks, pins, space, new StallGate(), Optional.empty(), Optional.empty());
     }
 
     /** Answers the messages of other nodes. Called on a thread of the transport, several at once; may block. */

@@ -25,6 +25,7 @@ public final class RatisBorder {
     private final ElectionGuard elections;
     private final Optional<RaftRuleCheck> check;
     private final Optional<ForkGuard> forks;
+    private final Optional<OlderCopies> copies;
     private final Participants participants;
 
     /** Create one for each server. */
@@ -37,6 +38,7 @@ public final class RatisBorder {
         this.check = RaftRuleCheck.ifWanted(guarded, events);
         this.incoming = check.map(rules -> rules.before(guarded)).orElse(guarded);
         this.forks = services.forks();
+        this.copies = services.copies();
         this.participants = self.participants();
         this.elections = new ElectionGuard(events);
     }
@@ -61,10 +63,11 @@ public final class RatisBorder {
     public RequestVoteReplyProto askForVote(
             RequestVoteRequestProto request, CheckedSupplier<RequestVoteReplyProto, IOException> send)
             throws IOException {
-        ElectionThreads.awaitAtMost(1, PeerCalls.division(incoming, request.getServerRequest()));
+        RaftServer.Division division = PeerCalls.division(incoming, request.getServerRequest());
+        ElectionThreads.awaitAtMost(1, division);
         RequestVoteReplyProto reply = rounds.ask(request, () -> {
             RaftMetadata.syncVote(incoming, request);
-            return send.get();
+            return copies.isPresent() ? copies.get().ask(division, request, send) : send.get();
         });
         participants.add(request.getServerRequest().getReplyId());
         check.ifPresent(rules -> rules.voteAnswered(request, reply));

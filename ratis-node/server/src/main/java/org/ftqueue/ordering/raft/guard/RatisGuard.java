@@ -20,6 +20,7 @@ public final class RatisGuard implements PeerCalls {
     private final RaftServer server;
     private final StallGate gate;
     private final Optional<ForkGuard> forks;
+    private final Optional<OlderCopies> copies;
     private final EntryReceiver entries;
     private final SnapshotReceiver snapshots;
 
@@ -28,6 +29,7 @@ public final class RatisGuard implements PeerCalls {
         this.server = server;
         this.gate = services.gate();
         this.forks = services.forks();
+        this.copies = services.copies();
         this.entries = new EntryReceiver(server, handover, services.space());
         this.snapshots = new SnapshotReceiver(server, handover, services.chunks(), services.space());
     }
@@ -64,6 +66,9 @@ public final class RatisGuard implements PeerCalls {
     @Override
     public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         gate.admit(server, request.getServerRequest());
+        if (copies.isPresent()) {
+            copies.get().admit(PeerCalls.division(server, request.getServerRequest()), request);
+        }
         RequestVoteReplyProto reply = server.requestVote(request);
         if (!reply.getServerReply().getSuccess()) {
             return reply;
