@@ -1,6 +1,8 @@
 package org.ftqueue.statemachine.access;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
@@ -13,6 +15,7 @@ import org.ftqueue.statemachine.machine.Glob;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.RelayLabel;
 import org.ftqueue.statemachine.machine.TextSize;
+import org.jspecify.annotations.Nullable;
 
 /** What one caller may do, as the rules are now. Immutable. */
 public final class Permissions {
@@ -32,6 +35,9 @@ public final class Permissions {
 
     private final List<Part> parts;
 
+    /** Null, except in the copy of {@link #remembering}. */
+    private final @Nullable Map<Label, Rights> matched;
+
     /** Rights on the queues whose labels match. Most do not by their first letters, which costs little to see. */
     private record Part(String prefix, Glob labels, Rights rights) {
         static Part of(AccessGrant grant) {
@@ -45,6 +51,11 @@ public final class Permissions {
     }
 
     private Permissions(Identity caller, Rights everywhere, List<Part> parts) {
+        this(caller, everywhere, parts, null);
+    }
+
+    private Permissions(Identity caller, Rights everywhere, List<Part> parts, @Nullable Map<Label, Rights> matched) {
+        this.matched = matched;
         this.caller = caller;
         this.everywhere = everywhere.has(Right.ADMIN) ? Rights.ALL : everywhere;
         this.parts = parts;
@@ -110,6 +121,15 @@ public final class Permissions {
 
     /** All rights on one queue. The rights on the cluster are none of them. */
     public Rights on(Label queue) {
+        return matched == null ? match(queue) : matched.computeIfAbsent(queue, this::match);
+    }
+
+    /** Returns a copy that matches its patterns once for each queue. It is for one request, on one thread. */
+    public Permissions remembering() {
+        return parts.isEmpty() || matched != null ? this : new Permissions(caller, everywhere, parts, new TreeMap<>());
+    }
+
+    private Rights match(Label queue) {
         Rights all = isBarredFrom(queue) ? Rights.NONE : everywhere;
         String label = queue.toString();
         for (Part part : parts) {

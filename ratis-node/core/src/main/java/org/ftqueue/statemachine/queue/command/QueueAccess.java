@@ -93,8 +93,9 @@ public record QueueAccess(QueueTable queues, Permissions caller, UnknownId unkno
 
     /** Checks each element by a rule, and returns the first thing that is lacking. */
     <T> @Nullable String each(List<T> elements, Handler.Rule<T> rule) {
+        QueueAccess once = elements.size() > 1 ? new QueueAccess(queues, caller.remembering(), unknownId) : this;
         for (T element : elements) {
-            String lacking = rule.lacking(this, element);
+            String lacking = rule.lacking(once, element);
             if (lacking != null) {
                 return lacking;
             }
