@@ -335,16 +335,17 @@ tests:
       - {eval_time: 40m, alertname: FtqueueLeaderChangesOften, exp_alerts: []}
   - interval: 1m
     input_series:
-      - {series: 'ftqueue_certificate_end_time_seconds{job="ftqueue", instance="n1:7301"}', values: '864000x10 31536000x20'}
+      - {series: 'ftqueue_certificate_end_time_seconds{job="ftqueue", instance="n1:7301"}', values: '864000x370 31536000x20'}
     alert_rule_test:
-      - eval_time: 5m
+      - {eval_time: 5h, alertname: FtqueueCertificateEnds, exp_alerts: []}
+      - eval_time: 6h5m
         alertname: FtqueueCertificateEnds
         exp_alerts:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
             exp_annotations:
-              summary: 'The certificate of n1:7301 expires in 9d 23h 55m 0s'
+              summary: 'The certificate of n1:7301 expires in 9d 17h 55m 0s'
               description: 'Renew it with ''ftq init'' and ''ftq node install'', or with ''ftq cert renew''; the node reads the new file without a restart.'
-      - {eval_time: 15m, alertname: FtqueueCertificateEnds, exp_alerts: []}
+      - {eval_time: 6h15m, alertname: FtqueueCertificateEnds, exp_alerts: []}
   - interval: 1m
     input_series:
       - {series: 'ftqueue_certificate_renewal_refused{job="ftqueue", instance="n1:7301"}', values: '1x10 0x10'}

@@ -112,6 +112,8 @@ groups:
 
       - alert: FtqueueCertificateEnds
         expr: ftqueue_certificate_end_time_seconds - time() < 30 * 86400
+        # cert-manager renews at 30 days, and the new file takes some minutes to arrive.
+        for: 6h
         labels: {severity: warning}
         annotations:
           summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}

@@ -25,12 +25,13 @@ public final class ClusterAuthority {
      * Opens the CA in this directory.
      *
      * @param mayCreate whether a missing CA is created
+     * @param lifetime of the certificates that it issues
      * @throws Failure if it is missing, has expired, or belongs to another cluster
      */
-    public ClusterAuthority(Path path, String cluster, boolean mayCreate, Invocation shell) throws IOException {
+    public ClusterAuthority(Path path, String cluster, boolean mayCreate, LifetimeOption lifetime, Invocation shell)
+            throws IOException {
         this.directory = new CertificateDirectory(path);
         this.cluster = cluster;
-        LifetimeOption lifetime = new LifetimeOption();
         Path file = directory.file(CertificateDirectory.AUTHORITY);
         if (!Files.exists(file)) {
             if (!mayCreate) {
@@ -39,7 +40,8 @@ public final class ClusterAuthority {
             }
             directory.write(
                     CertificateDirectory.AUTHORITY,
-                    Identities.authority(cluster, lifetime.ofAuthority()).identity());
+                    Identities.authority(cluster, new LifetimeOption().ofAuthority())
+                            .identity());
         }
         this.authority = directory.authority();
         Optional<String> known = ShownCertificate.clusterOf(authority.identity().certificate());

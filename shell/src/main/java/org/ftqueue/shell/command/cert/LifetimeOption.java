@@ -7,10 +7,11 @@ import org.ftqueue.certificate.Validity;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.InUnit;
 import org.ftqueue.shell.invocation.Invocation;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How long a certificate is good. */
-final class LifetimeOption {
+public final class LifetimeOption {
     private static final int MOST_DAYS = 36_500;
 
     /** Without {@code --days}, the user is told if the CA ends sooner. */
@@ -24,7 +25,15 @@ final class LifetimeOption {
             converter = InUnit.Days.class,
             paramLabel = "N",
             description = "Validity in days (default: 3650 for a CA; other certificates last as long as their CA).")
-    private Integer days;
+    private @Nullable Integer days;
+
+    LifetimeOption() {}
+
+    /** @param days null for the default */
+    public LifetimeOption(@Nullable Integer days) {
+        this.days = days;
+        var unused = ofAuthority();
+    }
 
     /** Returns the validity of a CA, from now on. */
     Validity ofAuthority() {

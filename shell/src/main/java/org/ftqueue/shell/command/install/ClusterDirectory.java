@@ -16,6 +16,7 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.shell.command.cert.ClusterAuthority;
+import org.ftqueue.shell.command.cert.LifetimeOption;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
@@ -53,7 +54,7 @@ record ClusterDirectory(Path path, String cluster) {
     }
 
     /** @param wanted all hosts that the cluster shall have; empty to keep them */
-    Written write(List<Host> wanted, Invocation shell) throws IOException {
+    Written write(List<Host> wanted, LifetimeOption lifetime, Invocation shell) throws IOException {
         Path file = configuration();
         ConfigurationText text = ConfigurationText.of(file.toString(), cluster);
         List<NodeConfig> before = List.of();
@@ -74,7 +75,7 @@ record ClusterDirectory(Path path, String cluster) {
 
         FileAccess.createDirectory(path);
         ClusterAuthority authority =
-                new ClusterAuthority(path.resolve(ConfigurationText.CERTIFICATES), cluster, isNew, shell);
+                new ClusterAuthority(path.resolve(ConfigurationText.CERTIFICATES), cluster, isNew, lifetime, shell);
         hosts.write();
         OwnFiles.writePublic(file, text.text());
         OwnFiles.writePublic(path.resolve("authority.crt"), authority.certificate());

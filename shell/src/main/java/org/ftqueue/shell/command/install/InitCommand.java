@@ -8,10 +8,12 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.text.AddressList;
 import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.shell.command.cert.LifetimeOption;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.StateDirectory;
 import org.ftqueue.shell.environment.Trait;
+import org.ftqueue.shell.invocation.InUnit;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Column;
@@ -57,6 +59,13 @@ public final class InitCommand extends ShellCommand implements Trait.NeedsNoClus
     @Option(names = "--out", paramLabel = "DIR", description = "Directory for the files (default: NAME).")
     private @Nullable Path out;
 
+    @Option(
+            names = "--days",
+            converter = InUnit.Days.class,
+            paramLabel = "N",
+            description = "Validity of the certificates that it issues (default: that of the CA, ten years).")
+    private @Nullable Integer days;
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
         if (!name.matches("[A-Za-z0-9_][A-Za-z0-9_-]{0,63}")) {
@@ -73,7 +82,7 @@ public final class InitCommand extends ShellCommand implements Trait.NeedsNoClus
                     + " has no cluster; name that cluster's directory with --out. For a new cluster, choose another"
                     + " name, or run 'ftq use --forget " + ShellWord.of(name) + "'");
         }
-        ClusterDirectory.Written written = directory.write(wanted, shell);
+        ClusterDirectory.Written written = directory.write(wanted, new LifetimeOption(days), shell);
         state.remember(name, directory.adminContext(written.nodes()));
         shell.print(new Table<NodeConfig>()
                 .column(Column.everywhere("node"), node -> node.id().value())

@@ -80,6 +80,17 @@ class InitCommandTest {
     }
 
     @Test
+    void daysShortenTheCertificatesButNotTheCa() throws IOException {
+        operator.init("a.example --days 825");
+
+        assertThat(operator.bundle("n1").identity().end())
+                .isBetween(
+                        Instant.now().plus(Duration.ofDays(824)), Instant.now().plus(Duration.ofDays(825)));
+        assertThat(IdentityFile.read(operator.path("prod/certs/authority.pem")).end())
+                .isAfter(Instant.now().plus(Duration.ofDays(3_600)));
+    }
+
+    @Test
     void secretsAreForTheOwnerAndTheKeyOfTheCaIsOnNoNode() throws IOException {
         operator.init("a.example");
         operator.install("n1", "a");
