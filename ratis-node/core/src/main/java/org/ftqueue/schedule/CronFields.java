@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Month;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +36,7 @@ final class CronFields {
     private final BitSet months;
     private final BitSet daysOfWeek;
 
-    /** If neither field of days begins with a star, a day matches when one of them does. */
+    /** Whether a day matches when one of the two fields does; see {@link CronDays}. */
     private final boolean eitherDay;
 
     /** @throws IllegalArgumentException with one line that has an example */
@@ -47,11 +48,19 @@ final class CronFields {
         daysOfMonth = values.get(2);
         months = values.get(3);
         daysOfWeek = values.get(4);
-        eitherDay = !fields[2].startsWith("*") && !fields[4].startsWith("*");
+        eitherDay = restrictsBoth(fields) && !fields[4].startsWith(CronDays.BOTH);
         int firstDay = daysOfMonth.nextSetBit(0);
         if (!eitherDay && months.stream().allMatch(month -> Month.of(month).maxLength() < firstDay)) {
             throw wrong(expression, "none of its months has a day " + firstDay);
         }
+    }
+
+    private static boolean restrictsBoth(String[] fields) {
+        return CronDays.restricts(fields[2]) && CronDays.restricts(withoutMark(fields[4]));
+    }
+
+    private static String withoutMark(String weekday) {
+        return weekday.replaceFirst("^[+|]", "");
     }
 
     private static IllegalArgumentException wrong(String expression, String why) {
@@ -66,8 +75,17 @@ final class CronFields {
             return Optional.ofNullable(NICKNAMES.get(word))
                     .orElseThrow(() -> wrong(typed, "it is none of @hourly, @daily, @weekly, @monthly and @yearly"));
         }
-        List<String> fields = eachField(typed, CronField::portable);
-        return fields.equals(List.of(split(typed))) ? typed : String.join(" ", fields);
+        String[] given = split(typed);
+        List<String> fields = new ArrayList<>(eachField(typed, CronField::portable));
+        if (restrictsBoth(given)) {
+            fields.set(4, given[4].replace(withoutMark(given[4]), "") + fields.get(4));
+        } else if (given[4].startsWith(CronDays.EITHER)) {
+            throw wrong(typed, "| needs two fields of days that do not begin with * or ?");
+        } else if (given[2].equals("?") && CronDays.hasNumber(given[4])) {
+            // Only the state knows whether this line is new.
+            fields.set(2, "?");
+        }
+        return fields.equals(List.of(given)) ? typed : String.join(" ", fields);
     }
 
     private static String[] split(String expression) {
@@ -84,6 +102,8 @@ final class CronFields {
 
     private static <T> List<T> eachField(String expression, BiFunction<CronField, String, T> read) {
         String[] fields = split(expression);
+        fields[2] = fields[2].equals("?") ? "*" : fields[2];
+        fields[4] = withoutMark(fields[4]);
         try {
             return IntStream.range(0, fields.length)
                     .mapToObj(at -> read.apply(CronField.values()[at], fields[at]))

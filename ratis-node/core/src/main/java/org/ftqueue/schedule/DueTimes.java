@@ -24,7 +24,7 @@ public interface DueTimes {
     }
 
     /**
-     * Returns the timetable to store for one that was typed. It has a spelling that nodes and clients of every version read alike.
+     * Returns the timetable to send for one that was typed. {@link CronDays#stored} makes the stored one of it.
      *
      * @throws IllegalArgumentException if a field of the expression or the zone is wrong
      */

@@ -7,6 +7,8 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.AddSchedule;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.Timetable;
+import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.internal.wire.WireException;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.internal.wire.queue.ScheduleOps;
@@ -16,26 +18,29 @@ public final class TimetableCheck {
     private TimetableCheck() {}
 
     /** Returns the rejection; empty if the request may be ordered. Any thread; does not block. */
-    public static Optional<Outcome> refusal(Envelope envelope) {
+    public static Optional<Outcome> refusal(Envelope envelope, Level level) {
         try {
-            addOf(envelope)
-                    .ifPresent(
-                            add -> DueTimes.of(DueTimes.portable(add.schedule().timetable())));
-            return Optional.empty();
+            Optional<Timetable> sent =
+                    addOf(envelope).map(add -> DueTimes.portable(add.schedule().timetable()));
+            sent.ifPresent(DueTimes::of);
+            return sent.filter(times -> CronDays.needsBoth(times) && !level.isAtLeast(Level.TENTH))
+                    .map(times -> Outcome.rejected(
+                            Reason.NOT_YET, "+ in a cron line begins at level 10; run 'ftq cluster upgrade'"));
         } catch (IllegalArgumentException wrong) {
             return Optional.of(Outcome.rejected(Reason.MALFORMED, String.valueOf(wrong.getMessage())));
         }
     }
 
-    /** Returns the request with its timetable in the stored spelling. It must have passed {@link #refusal}. */
-    public static Envelope portable(Envelope envelope) {
+    /** Returns the request with its timetable in the spelling that the replicas of this level read. It must have passed {@link #refusal}. */
+    public static Envelope portable(Envelope envelope, Level level) {
         Optional<AddSchedule> add = addOf(envelope);
         if (add.isEmpty()) {
             return envelope;
         }
         ScheduleDefinition typed = add.get().schedule();
-        ScheduleDefinition stored = new ScheduleDefinition(
-                typed.name(), DueTimes.portable(typed.timetable()), typed.queue(), typed.item(), typed.options());
+        Timetable times = DueTimes.portable(typed.timetable());
+        ScheduleDefinition stored =
+                CronDays.withTimes(typed, level.isAtLeast(Level.TENTH) ? times : CronDays.stored(times));
         return stored.equals(typed)
                 ? envelope
                 : envelope.withCommand(QueueOps.encode(

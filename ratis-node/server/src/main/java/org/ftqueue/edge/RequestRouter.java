@@ -209,12 +209,18 @@ public final class RequestRouter {
         if (envelope.kind().isOfLeader()) {
             return Optional.of(Outcome.rejected(Reason.MALFORMED, "only the leader itself can issue this request"));
         }
-        return envelope.machine() == Machine.QUEUE ? TimetableCheck.refusal(envelope) : NameCheck.refusal(envelope);
+        return envelope.machine() == Machine.QUEUE
+                ? TimetableCheck.refusal(envelope, Level.NEWEST)
+                : NameCheck.refusal(envelope);
     }
 
     private void order(Envelope envelope, Consumer<Outcome> answer) {
         // An engine that does not lead says so, and this node may have an old level.
         Outcome refusal = engine.accepting() ? levels.refusal(envelope) : null;
+        if (refusal == null && engine.accepting()) {
+            refusal = TimetableCheck.refusal(envelope, level.get().orElse(Level.FIRST))
+                    .orElse(null);
+        }
         if (refusal == null) {
             engine.submit(withCallerIfNeeded(limited(envelope)), answer);
         } else {
@@ -223,7 +229,8 @@ public final class RequestRouter {
     }
 
     private Envelope limited(Envelope envelope) {
-        return TakeLimit.at(level.get().orElse(Level.FIRST), TimetableCheck.portable(envelope));
+        Level now = level.get().orElse(Level.FIRST);
+        return TakeLimit.at(now, TimetableCheck.portable(envelope, now));
     }
 
     /**

@@ -82,8 +82,8 @@ final class MemoryNode implements InProcessNode {
                 sent.acknowledgedThrough(),
                 Envelope.fingerprintOf(sent.command()),
                 sent.command());
-        TimetableCheck.refusal(request)
-                .ifPresentOrElse(reply, () -> apply(List.of(TimetableCheck.portable(request)), reply));
+        TimetableCheck.refusal(request, Level.NEWEST)
+                .ifPresentOrElse(reply, () -> apply(List.of(TimetableCheck.portable(request, Level.NEWEST)), reply));
         finishDueWork();
     }
 

@@ -160,7 +160,10 @@ public enum LevelRule {
     SHOWN_RETENTION_STAYS_OFF(Level.NINTH, "SQS: `SetQueueAttributes` with the default retention period"),
 
     /** The queue of a relay is in no listing, and accepts only a relay's requests. The cluster has an id as an owner of databases. */
-    CHECKPOINT_IS_NO_JOB(Level.TENTH, "the checkpoint of an outbox relay");
+    CHECKPOINT_IS_NO_JOB(Level.TENTH, "the checkpoint of an outbox relay"),
+
+    /** A new cron line that other schedulers read differently is refused. */
+    CRON_HAS_ONE_READING(Level.TENTH, "a cron line that restricts both fields of days");
 
     private final int firstLevel;
     private final @Nullable String upgradeNote;

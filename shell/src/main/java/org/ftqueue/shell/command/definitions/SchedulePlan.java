@@ -15,9 +15,11 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.schedule.CronDays;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.ScheduleKeys;
 import org.ftqueue.shell.command.definitions.file.Written;
+import org.jspecify.annotations.Nullable;
 
 /** Plans the schedules of a file. The cluster marks those that a file has declared, and only those are ever removed. */
 record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
@@ -27,8 +29,9 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
         Map<String, ScheduleInfo> untouched = new TreeMap<>(cluster.schedules());
         Set<String> denied = withoutRight(grantsAfter);
         int count = untouched.size();
-        for (ScheduleDefinition wanted : file.schedules().values()) {
-            ScheduleInfo now = cluster.schedules().get(wanted.name());
+        for (ScheduleDefinition written : file.schedules().values()) {
+            ScheduleInfo now = cluster.schedules().get(written.name());
+            ScheduleDefinition wanted = spelledLike(now, written);
             if (now != null && now.paused()) {
                 plan.notes()
                         .add("schedule '" + wanted.name() + "' stays paused; to end that, run: ftq schedule resume "
@@ -123,6 +126,16 @@ record SchedulePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {
                 .forEach(other -> plan.notes()
                         .add("schedule '" + other.definition().name() + "' is not in the file, and " + stays(other)
                                 + "; with a scope, --prune removes it"));
+    }
+
+    /** Times that stay keep the cluster's spelling. New ones must have one reading. */
+    private ScheduleDefinition spelledLike(@Nullable ScheduleInfo now, ScheduleDefinition written) {
+        if (now != null && CronDays.stored(now.definition().timetable()).equals(CronDays.stored(written.timetable()))) {
+            return CronDays.withTimes(written, now.definition().timetable());
+        }
+        CronDays.doubt(written.timetable())
+                .ifPresent(doubt -> plan.refusals().add("schedule '" + written.name() + "': " + doubt));
+        return written;
     }
 
     private static String stays(ScheduleInfo schedule) {

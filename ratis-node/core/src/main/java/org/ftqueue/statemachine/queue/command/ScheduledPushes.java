@@ -23,6 +23,7 @@ import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.internal.wire.queue.PushOps;
 import org.ftqueue.internal.wire.queue.ScheduleOps;
+import org.ftqueue.schedule.CronDays;
 import org.ftqueue.schedule.Progress;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
@@ -121,6 +122,14 @@ public final class ScheduledPushes {
         ScheduleDefinition definition = add.schedule();
         QueueRef queue = QueueRef.of(definition.queue());
         StoredSchedule old = byName.get(definition.name());
+        if (queues.follows(LevelRule.CRON_HAS_ONE_READING)) {
+            Optional<String> doubt = CronDays.doubt(definition.timetable());
+            definition = CronDays.withTimes(definition, CronDays.stored(definition.timetable()));
+            if (doubt.isPresent()
+                    && (old == null || !old.definition().timetable().equals(definition.timetable()))) {
+                return new Result.Rejected(Reason.MALFORMED, doubt.get());
+            }
+        }
         if (lacksTimeOfDay()) {
             return NO_TIME_OF_DAY;
         } else if (queues.read(queue) == null) {

@@ -23,6 +23,7 @@ import org.ftqueue.internal.wire.queue.OutboxOps;
 import org.ftqueue.internal.wire.queue.QueueReplies;
 import org.ftqueue.internal.wire.queue.ScheduleOps;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.Batches;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.FairQueues;
@@ -190,7 +191,9 @@ public final class Queries {
 
     private Result listSchedules(Handler.Call call, Query.ListSchedules list) {
         long dayMillis = queues.timeOfDay().millis();
-        return scheduled.listAfter(list.after(), rest -> new ScheduleListing(rest, call.caller(), dayMillis).page());
+        boolean marksDays = queues.follows(LevelRule.CRON_HAS_ONE_READING);
+        return scheduled.listAfter(
+                list.after(), rest -> new ScheduleListing(rest, call.caller(), dayMillis, marksDays).page());
     }
 
     private Result showBatch(Handler.Call call, Query.ShowBatch show) {

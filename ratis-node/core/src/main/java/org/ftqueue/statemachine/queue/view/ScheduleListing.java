@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.ftqueue.api.Right;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.internal.wire.queue.ScheduleCodec;
+import org.ftqueue.schedule.CronDays;
 import org.ftqueue.schedule.DueTimes;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.access.Permissions;
@@ -17,8 +19,9 @@ import org.ftqueue.statemachine.access.Permissions;
  *
  * @param schedules those after the previous page
  * @param nowMillis the cluster's time of day
+ * @param marksDays whether the cluster's level demands {@link CronDays#listed}
  */
-record ScheduleListing(Collection<StoredSchedule> schedules, Permissions caller, long nowMillis) {
+record ScheduleListing(Collection<StoredSchedule> schedules, Permissions caller, long nowMillis, boolean marksDays) {
 
     byte[] page() {
         int most = ScheduleInfo.Page.MAX_SCHEDULES;
@@ -31,8 +34,9 @@ record ScheduleListing(Collection<StoredSchedule> schedules, Permissions caller,
     }
 
     private ScheduleInfo info(StoredSchedule schedule) {
+        ScheduleDefinition stored = schedule.definition();
         return new ScheduleInfo(
-                schedule.definition(),
+                marksDays ? CronDays.withTimes(stored, CronDays.listed(stored.timetable())) : stored,
                 schedule.creator().name(),
                 schedule.pushes(),
                 schedule.failures(),
