@@ -45,6 +45,7 @@ class EveryDecoderTest {
             "ChatCodec.operationName",
             "ChatCodec.adds",
             "ChatCodec.createsAccount",
+            "OutboxOps.isCheckpoint",
             "TaskName.of",
             "TransactionOps.isTransaction",
             "RequestList.wantsDetails");

@@ -334,6 +334,9 @@ class QueueModelTest {
                         .distinct()
                         // SendOnceTest has a model of its own.
                         .filter(kind -> !QueueCommand.Sqs.class.isAssignableFrom(kind) && kind != SendOnce.class)
+                        // RelayQueueTest has those of relays.
+                        .filter(kind ->
+                                kind != QueueCommand.OpenOutbox.class && kind != QueueCommand.ChangeClaims.class)
                         .toList());
     }
 
