@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine;
 
+import org.ftqueue.api.Label;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -199,9 +200,20 @@ final class Workload {
         return Envelope.read(Machine.QUEUE, QueueOps.encode(query));
     }
 
+    private QueueCommand ofRelay() {
+        Label checkpoint = Label.of("ftq.outbox.0123456789abcdef");
+        return switch (random.nextInt(5)) {
+            case 0, 1 -> new QueueCommand.Create(checkpoint);
+            case 2, 3 -> new QueueCommand.OpenOutbox(checkpoint, Label.of("shop"), random.nextBoolean());
+            default -> new QueueCommand.ChangeClaims(QueueCommand.ChangeClaims.Change.values()[random.nextInt(2)]);
+        };
+    }
+
     /** Sessions use the same numbers, so serials repeat. */
     private Object guarded(Object command, long number) {
-        if (!(command instanceof QueueCommand.Push push) || number % 3 != 0 || !level().isAtLeast(Level.SEVENTH)) {
+        if (command instanceof QueueCommand.Push && number % 6 == 1 && level().isAtLeast(Level.TENTH)) {
+            return ofRelay();
+        } else if (!(command instanceof QueueCommand.Push push) || number % 3 != 0 || !level().isAtLeast(Level.SEVENTH)) {
             return command;
         }
         return number % 15 == 0

@@ -45,7 +45,7 @@ class MetricsDocumentTest {
     private static final Pattern SAMPLE = Pattern.compile("([a-z0-9_]+)\\{([^}]*)\\} .*");
     private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"[^\"]*\"");
     private static final Pattern SOMETIMES = Pattern.compile(
-            "not with every collector|only with TLS|only for a queue that has some|only for a \\[stuck");
+            "not with every collector|only with TLS|only for a relayed|only for a queue that has some|only for a \\[stuck");
     private static final int FEWEST = 50;
 
     private final HttpClient client = HttpClient.newHttpClient();

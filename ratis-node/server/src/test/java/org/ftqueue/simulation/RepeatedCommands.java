@@ -1,5 +1,6 @@
 package org.ftqueue.simulation;
 
+import java.util.HexFormat;
 import static org.ftqueue.simulation.FullCluster.BATCH;
 import static org.ftqueue.simulation.FullCluster.DEAD;
 import static org.ftqueue.simulation.FullCluster.HOLD_MILLIS;
@@ -87,6 +88,13 @@ final class RepeatedCommands {
         plain(round -> new QueueCommand.Pause(JOBS));
         plain(round -> new QueueCommand.Resume(JOBS));
         plain(round -> new QueueCommand.SkipLost(JOBS));
+        plain(round -> new QueueCommand.ChangeClaims(QueueCommand.ChangeClaims.Change.ADOPT_RESTORED));
+        ROUNDS.put(QueueCommand.OpenOutbox.class, (full, round) -> {
+            Label checkpoint = Label.of("ftq.outbox." + HexFormat.of().toHexDigits((long) round));
+            if (full.succeeds(new QueueCommand.Create(checkpoint))) {
+                full.succeeds(new QueueCommand.OpenOutbox(checkpoint, Label.of("d".repeat(200)), false));
+            }
+        });
         plain(round -> new QueueCommand.ForgetKey(JOBS, Label.of(round)));
         plain(round -> new QueueCommand.AddSchedule(
                 new ScheduleDefinition("s" + round, new Timetable.Every(86_400_000), LABEL, BODY), false));
