@@ -447,7 +447,8 @@ class OrderTest(WithQueues):
 
     def test_a_pattern_adds_only_the_databases_to_which_the_thread_is_connected(self):
         self.add_row("mysql", "opened", group="a")
-        with configured(OUTBOX_DATABASES=["default", "my*"]), mock.patch.object(_order, "_WAIT_SECONDS", 0):
+        others = {"plain": site.backend(OUTBOX_DATABASES=["default", "my*"])}
+        with configured(others, OUTBOX=False, OUTBOX_DATABASES=[]), mock.patch.object(_order, "_WAIT_SECONDS", 0):
             using(plain, group="a").enqueue("connected")
             connections["mysql"].close()
             using(plain, group="a").enqueue("not connected")

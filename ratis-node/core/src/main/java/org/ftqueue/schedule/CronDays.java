@@ -15,7 +15,7 @@ public final class CronDays {
     static final String BOTH = "+";
     static final String EITHER = "|";
 
-    private static final Pattern LINE = Pattern.compile("( *\\S+ +\\S+ +)(\\S+)( +\\S+ +)([+|]?)(\\S+ *)");
+    private static final Pattern LINE = Pattern.compile("^( *+\\S++ ++\\S++ ++)(\\S++)( ++\\S++ ++)([+|]?)(\\S++ *+)");
 
     private CronDays() {}
 
@@ -37,7 +37,7 @@ public final class CronDays {
     }
 
     static boolean hasNumber(String weekday) {
-        return weekday.replaceAll("/[0-9]+", "").matches(".*[0-9].*");
+        return weekday.replaceAll("/[0-9]+", "").chars().anyMatch(Character::isDigit);
     }
 
     private static boolean isUnmarked(Matcher line) {
