@@ -37,6 +37,7 @@ public final class RestorableNode implements AutoCloseable {
         ftq.done("backup", "restore", backup, "--id=" + node, "--config=" + cluster.file(), "--no-paused");
         cluster.restart(node);
         cluster.awaitLeader();
+        ftq.done("--connect", NodeAddress.join(cluster.addresses()), "outbox", "adopt", "--restored", "--yes");
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine;
 
-import org.ftqueue.api.Label;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.UUID;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.JobCommand.SendOnce;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -213,7 +213,9 @@ final class Workload {
     private Object guarded(Object command, long number) {
         if (command instanceof QueueCommand.Push && number % 6 == 1 && level().isAtLeast(Level.TENTH)) {
             return ofRelay();
-        } else if (!(command instanceof QueueCommand.Push push) || number % 3 != 0 || !level().isAtLeast(Level.SEVENTH)) {
+        } else if (!(command instanceof QueueCommand.Push push)
+                || number % 3 != 0
+                || !level().isAtLeast(Level.SEVENTH)) {
             return command;
         }
         return number % 15 == 0

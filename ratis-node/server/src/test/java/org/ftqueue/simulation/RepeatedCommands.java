@@ -1,6 +1,5 @@
 package org.ftqueue.simulation;
 
-import java.util.HexFormat;
 import static org.ftqueue.simulation.FullCluster.BATCH;
 import static org.ftqueue.simulation.FullCluster.DEAD;
 import static org.ftqueue.simulation.FullCluster.HOLD_MILLIS;
@@ -10,6 +9,7 @@ import static org.ftqueue.simulation.FullCluster.OTHER;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
