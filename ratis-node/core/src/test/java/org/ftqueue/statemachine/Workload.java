@@ -213,9 +213,8 @@ final class Workload {
     private Object guarded(Object command, long number) {
         if (command instanceof QueueCommand.Push && number % 6 == 1 && level().isAtLeast(Level.TENTH)) {
             return ofRelay();
-        } else if (!(command instanceof QueueCommand.Push push)
-                || number % 3 != 0
-                || !level().isAtLeast(Level.SEVENTH)) {
+        }
+        if (!(command instanceof QueueCommand.Push push) || number % 3 != 0 || !level().isAtLeast(Level.SEVENTH)) {
             return command;
         }
         return number % 15 == 0
