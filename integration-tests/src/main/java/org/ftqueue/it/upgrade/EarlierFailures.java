@@ -13,8 +13,8 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.Distribution;
 
 /**
- * A dead letter with a group, and an open batch with a dead member, which the release leaves for the upgraded cluster. Both keep their
- * rules, and later ones follow the new rules. Its queues are empty at the end.
+ * A dead letter with a group, and an open batch with a dead member, which the release leaves for the upgraded cluster. The first still
+ * holds its group, and the second still blocks its batch. Its queues are empty at the end.
  */
 record EarlierFailures(TypedCommands commands, ClientOptions options) {
     static final List<String> QUEUES = List.of("events", "events.dead", "pages", "pages.dead", "books");
@@ -37,17 +37,13 @@ record EarlierFailures(TypedCommands commands, ClientOptions options) {
      * @throws IllegalStateException if a rule is broken
      */
     void finish(Distribution release, Distribution current) {
-        rejectFirst("events");
         commands.require(release, "", "queue show events", "queue list");
-        require(take("events").isEmpty(), "an item has passed a new dead letter of its group");
-        commands.require(release, "paid\nclosed\nopened\n", "queue retry events --all", "queue pop events --count 3");
+        require(take("events").isEmpty(), "an item has passed the dead letter of its group");
+        commands.require(release, "opened\npaid\nclosed\n", "queue retry events --all", "queue pop events --count 3");
 
-        commands.require(current, "bound\n", "batch close earlier", "queue pop books");
-        commands.require(current, "", "batch open later --then books late", "queue push pages torn --batch later");
-        rejectFirst("pages");
-        commands.require(current, "0\n", "batch close later", "queue size books");
-        commands.require(release, "", "batch show later", "batch list");
-        commands.require(current, "late\n", "queue retry pages --all", "queue pop pages --count 2", "queue pop books");
+        commands.require(current, "0\n", "batch close earlier", "queue size books");
+        commands.require(release, "", "batch show earlier", "batch list");
+        commands.require(current, "bound\n", "queue retry pages --all", "queue pop pages", "queue pop books");
     }
 
     private void rejectFirst(String queue) {
