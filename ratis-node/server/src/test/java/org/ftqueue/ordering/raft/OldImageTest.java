@@ -3,16 +3,12 @@ package org.ftqueue.ordering.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.ordering.raft.ThreeEngines.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.ratis.server.impl.RaftTraffic;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -20,13 +16,11 @@ import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.RaftConfig;
-import org.ftqueue.env.FileTree;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.ordering.raft.disk.CommitsFile;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.slf4j.LoggerFactory;
 
 /** One node comes back from an older copy of its directory, while another was down. Only the third has the newest entries. */
 @Timeout(Waits.TEST_SECONDS)
@@ -52,24 +45,11 @@ class OldImageTest {
     private NodeId absent;
     private long imageTerm;
 
-    private final Logger events = (Logger) LoggerFactory.getLogger("org.ftqueue.node");
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-
-    @BeforeEach
-    void listen() {
-        lines.list = new CopyOnWriteArrayList<>();
-        lines.start();
-        events.addAppender(lines);
-    }
-
-    private boolean hasWarnedOf(NodeId node) {
-        return lines.list.stream()
-                .anyMatch(line -> line.getFormattedMessage().contains("node " + node + " had committed entry"));
-    }
+    private final OlderCopyWarnings warnings = new OlderCopyWarnings();
 
     @AfterEach
     void stop() throws IOException {
-        events.detachAppender(lines);
+        warnings.close();
         cluster.close();
     }
 
@@ -89,15 +69,15 @@ class OldImageTest {
     void theNodeWithTheOnlyCopyHaltsAndKeepsIt(boolean grpc, boolean ownSnapshot, String others) throws Exception {
         takeImage(grpc);
         cluster.stop(absent);
-        long fork = lastIndex(keeper);
-        while (lastIndex(keeper) < fork + 20
+        long fork = cluster.lastIndex(keeper);
+        while (cluster.lastIndex(keeper) < fork + 20
                 || (ownSnapshot && cluster.engine(keeper).status().snapshotIndex() <= fork)) {
             cluster.awaitServing(cluster.all());
         }
-        long last = lastIndex(keeper);
+        long last = cluster.lastIndex(keeper);
         forgetWithoutKeeper();
-        while ((!others.equals("short") && lastIndex(restored) <= last + 5)
-                || (others.equals("purged") && !allHavePurged(last + 1))) {
+        while ((!others.equals("short") && cluster.lastIndex(restored) <= last + 5)
+                || (others.equals("purged") && !cluster.allHavePurged(last + 1))) {
             cluster.awaitServing(cluster.all());
         }
 
@@ -115,7 +95,7 @@ class OldImageTest {
         restore();
         cluster.start(absent);
 
-        await().until(() -> hasWarnedOf(restored));
+        await().until(() -> warnings.name(restored));
         assertThat(cluster.all()).noneMatch(id -> cluster.division(id).getInfo().isLeader());
         cluster.start(keeper);
 
@@ -128,20 +108,19 @@ class OldImageTest {
     void twoOlderCopiesElectTheKeeperTogether() throws Exception {
         takeImage(false);
         cluster.stop(absent);
-        copy(data.resolve(absent.value()), data.resolve("second image"));
+        cluster.takeImage(absent);
         cluster.start(absent);
         cluster.awaitServing(cluster.all());
-        long last = lastIndex(keeper);
+        long last = cluster.lastIndex(keeper);
         await().until(() ->
                 CommitsFile.read(cluster.directory(keeper)).values().stream().allMatch(index -> index >= last));
         cluster.stop(keeper);
         cluster.stop(absent);
         restore();
-        FileTree.delete(data.resolve(absent.value()));
-        copy(data.resolve("second image"), data.resolve(absent.value()));
+        cluster.restoreImage(absent);
 
         cluster.start(keeper);
-        await().until(() -> hasWarnedOf(restored));
+        await().until(() -> warnings.name(restored));
         cluster.start(absent);
 
         cluster.awaitServing(cluster.all());
@@ -199,7 +178,7 @@ class OldImageTest {
     void aFollowerThatIsRestoredUnderItsLeaderCatchesUp(boolean grpc) throws Exception {
         takeImage(grpc);
         cluster.awaitServing(cluster.all());
-        long last = lastIndex(keeper);
+        long last = cluster.lastIndex(keeper);
 
         restore();
 
@@ -212,7 +191,7 @@ class OldImageTest {
         cluster.awaitServing(cluster.all());
         restored = cluster.others(cluster.leader()).get(0);
         cluster.stop(restored);
-        copy(data.resolve(restored.value()), data.resolve("image"));
+        cluster.takeImage(restored);
         cluster.start(restored);
         cluster.awaitServing(cluster.all());
         NodeId leader = cluster.leader();
@@ -226,8 +205,7 @@ class OldImageTest {
 
     private void restore() throws IOException {
         cluster.stop(restored);
-        FileTree.delete(data.resolve(restored.value()));
-        copy(data.resolve("image"), data.resolve(restored.value()));
+        cluster.restoreImage(restored);
         cluster.start(restored);
     }
 
@@ -246,11 +224,11 @@ class OldImageTest {
 
     /** Returns the last entry, which only the keeper has. The absent node is behind, but knows that the image is older. */
     private long leaveAbsentBehind() throws Exception {
-        long known = lastIndex(keeper);
+        long known = cluster.lastIndex(keeper);
         await().until(() -> CommitsFile.read(cluster.directory(absent)).getOrDefault(restored.value(), 0L) >= known);
         cluster.stop(absent);
         cluster.awaitServing(cluster.all());
-        return lastIndex(keeper);
+        return cluster.lastIndex(keeper);
     }
 
     private void assertKeeperHalts() throws IOException {
@@ -276,28 +254,5 @@ class OldImageTest {
                 directory.root().getParent(),
                 UUID.fromString(directory.root().getFileName().toString()));
         return TermIndex.valueOf(log.term(), log.index());
-    }
-
-    private long lastIndex(NodeId id) {
-        return cluster.engine(id).lastLogIndex().orElseThrow();
-    }
-
-    /** Only a closed segment is purged, and a restart closes it. */
-    private boolean allHavePurged(long index) throws IOException {
-        NodeId leader = cluster.leader();
-        if (lastIndex(leader) % SNAPSHOT_ENTRIES == 0) {
-            cluster.stop(leader);
-            cluster.start(leader);
-        }
-        return cluster.all().stream()
-                .allMatch(id -> cluster.division(id).getRaftLog().getStartIndex() > index);
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file).toString()));
-            }
-        }
     }
 }

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -22,6 +23,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.env.FileTree;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.internal.env.Clock;
@@ -176,6 +178,39 @@ final class ThreeEngines implements AutoCloseable {
 
     void awaitApplied(NodeId id, long index) {
         await().until(() -> engine(id).status().appliedIndex() >= index);
+    }
+
+    /** Copies the node's directory, as a snapshot of its volume does. */
+    void takeImage(NodeId id) throws IOException {
+        copy(data.resolve(id.value()), data.resolve("image of " + id));
+    }
+
+    /** Replaces the directory of a stopped node by its image. */
+    void restoreImage(NodeId id) throws IOException {
+        FileTree.delete(data.resolve(id.value()));
+        copy(data.resolve("image of " + id), data.resolve(id.value()));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file).toString()));
+            }
+        }
+    }
+
+    long lastIndex(NodeId id) {
+        return engine(id).lastLogIndex().orElseThrow();
+    }
+
+    /** Only a closed segment is purged, so this may restart the leader, which closes its segment. */
+    boolean allHavePurged(long index) throws IOException {
+        NodeId leader = leader();
+        if (lastIndex(leader) % config.snapshotEveryEntries() == 0) {
+            stop(leader);
+            start(leader);
+        }
+        return all().stream().allMatch(id -> division(id).getRaftLog().getStartIndex() > index);
     }
 
     static ConditionFactory await() {
