@@ -58,7 +58,7 @@ record OldImage(int items, int laterItems) implements SecondCluster.Experiment {
         push(cluster, items);
         cluster.awaitCaughtUp(keeper);
         cluster.terminate(keeper);
-        restore(cluster, restored, image);
+        cluster.restoreDisk(restored, image);
         FileTree.delete(directoryOf(cluster, absent).commits());
         cluster.restart(absent);
         push(cluster, laterItems);
@@ -74,7 +74,7 @@ record OldImage(int items, int laterItems) implements SecondCluster.Experiment {
         Optional<Long> term = cluster.status(leader).map(NodeStatus::term);
         push(cluster, 0);
         cluster.awaitCaughtUp(restored);
-        restore(cluster, restored, image);
+        cluster.restoreDisk(restored, image);
         cluster.awaitCaughtUp(restored);
         if (term.equals(cluster.status(leader).map(NodeStatus::term))
                 && !cluster.log(leader).contains(restored + " had acknowledged entry")) {
@@ -91,7 +91,7 @@ record OldImage(int items, int laterItems) implements SecondCluster.Experiment {
         cluster.kill(absent);
         push(cluster, 0);
         cluster.kill(keeper);
-        restore(cluster, restored, image);
+        cluster.restoreDisk(restored, image);
         int logged = cluster.log(absent).length();
         cluster.restart(absent);
         Awaitility.await(absent + " to warn or to have a leader")
@@ -116,12 +116,6 @@ record OldImage(int items, int laterItems) implements SecondCluster.Experiment {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static void restore(TestCluster cluster, NodeId node, Path image) {
-        cluster.loseDisk(node);
-        FileTree.copy(image, cluster.dataOf(node));
-        cluster.restart(node);
     }
 
     private static void requireExit(TestCluster cluster, NodeId keeper, int code) {

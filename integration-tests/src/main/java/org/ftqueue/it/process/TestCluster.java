@@ -37,6 +37,7 @@ public final class TestCluster implements AutoCloseable {
     private final Map<NodeId, SmallDisk> smallDisks = new TreeMap<>();
     private final ClusterWatch watch = new ClusterWatch(this);
     private final Thread killAtExit = new Thread(this::end, "kill-test-cluster");
+    private volatile boolean hasOlderCopy;
 
     private volatile ClusterConfig config;
     private volatile Optional<Tls> identity = Optional.empty();
@@ -354,6 +355,14 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** SIGKILL to a node, which then starts on an older copy of its directory. */
+    public void restoreDisk(NodeId id, Path image) {
+        hasOlderCopy = true;
+        loseDisk(id);
+        FileTree.copy(image, dataOf(id));
+        restart(id);
+    }
+
     /** SIGKILL to a node, and a new machine with an empty disk in its place, which waits to be added. */
     public void startAnew(NodeId id) {
         loseDisk(id);
@@ -403,13 +412,14 @@ public final class TestCluster implements AutoCloseable {
         processes.values().forEach(NodeProcess::assertNotDead);
     }
 
-    /** Describes each unexpected exit of a node, and each log that reports an {@link OutOfMemoryError}; empty if there is none. */
+    /** Describes each unexpected exit of a node, and each log that reports an {@link OutOfMemoryError} or a false older copy. */
     public List<String> incidents() {
         List<String> incidents = new ArrayList<>();
         processes.forEach((id, process) -> {
             process.unexpectedExits().forEach(exit -> incidents.add(id + " " + exit));
             log(id).lines()
-                    .filter(line -> line.contains(OutOfMemoryError.class.getSimpleName()))
+                    .filter(line -> line.contains(OutOfMemoryError.class.getSimpleName())
+                            || (!hasOlderCopy && line.contains(" had committed entry ")))
                     .findFirst()
                     .ifPresent(line -> incidents.add(id + " logged: " + line));
         });

@@ -317,7 +317,9 @@ final class RollingUpgrade implements AutoCloseable {
                         ChatChecks.verdict(chatRecorder.history())),
                 new Judgement(
                         "Nodes of both versions had the same state at the same position, " + replicas.size() + " times",
-                        Verdict.worst(replicas))));
+                        Verdict.worst(replicas)),
+                new Judgement(
+                        "No node ended by itself, or was taken for an older copy", Verdict.of(cluster.incidents()))));
         return judgements;
     }
 
