@@ -71,6 +71,10 @@ public final class Recovery implements AutoCloseable {
         public boolean hasForgottenEntries() {
             return log.forgotten();
         }
+
+        private boolean knowsLossOf(Survivor other) {
+            return log.knowsLossOf(other.id, other.incarnation, other.log);
+        }
     }
 
     /**
@@ -279,11 +283,20 @@ public final class Recovery implements AutoCloseable {
         return !newest().hasForgottenEntries() && survivors.stream().anyMatch(this::canBeElected);
     }
 
+    /** Returns whether another survivor knows that this one has lost committed entries, so that its vote does not count. */
+    public boolean isOlderCopy(Survivor survivor) {
+        return survivors.stream().anyMatch(other -> other.knowsLossOf(survivor));
+    }
+
     private boolean canBeElected(Survivor candidate) {
-        Set<NodeId> voters = survivors.stream()
-                .filter(voter -> !voter.log().isAheadOf(candidate.log()))
+        List<Survivor> willing = survivors.stream()
+                .filter(voter -> !voter.log().isAheadOf(candidate.log()) && !voter.knowsLossOf(candidate))
+                .filter(voter -> startable().contains(voter.id()))
+                .toList();
+        boolean allVote = willing.size() == candidate.log().members().size();
+        Set<NodeId> voters = willing.stream()
+                .filter(voter -> allVote || !candidate.knowsLossOf(voter))
                 .map(Survivor::id)
-                .filter(startable()::contains)
                 .collect(Collectors.toSet());
         return voters.contains(candidate.id()) && candidate.log().group().elect(candidate.id(), voters);
     }

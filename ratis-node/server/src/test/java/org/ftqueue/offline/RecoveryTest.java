@@ -1,5 +1,8 @@
 package org.ftqueue.offline;
 
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.CommitsFile;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -50,6 +53,18 @@ class RecoveryTest {
     @TempDir
     Path data;
 
+    private static void assertThatAKnownLossEndsTheMajority(Recovery both) throws IOException {
+        Recovery.Survivor behind = both.survivors().get(0);
+        RaftDirectory ofNewest = both.newest().log().directory();
+        Map<String, Long> known = CommitsFile.read(ofNewest);
+        assertThat(both.isOlderCopy(behind)).isFalse();
+
+        CommitsFile.write(ofNewest, Map.of(behind.id().value(), behind.log().index() + 1));
+
+        assertThat(List.of(both.majority(), both.isOlderCopy(behind))).containsExactly(false, true);
+        CommitsFile.write(ofNewest, known);
+    }
+
     @Test
     void theNewestLogIsChosenAndReplayedToItsEnd() throws Exception {
         Path one = data.resolve("n1");
@@ -76,6 +91,7 @@ class RecoveryTest {
         try (Recovery both = Recovery.of(List.of(one, two))) {
             assertThat(both.majority()).isTrue();
             assertThat(both.lost()).containsExactly(N3);
+            assertThatAKnownLossEndsTheMajority(both);
             assertThat(both.newest().id()).isEqualTo(N2);
             assertThat(both.committedIndex())
                     .isBetween(PUSHES / 2L, both.newest().log().index());

@@ -1,5 +1,7 @@
 package org.ftqueue.ordering.raft;
 
+import org.ftqueue.api.NodeId;
+import org.ftqueue.ordering.raft.disk.CommitsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -260,5 +262,10 @@ public record StoppedLog(
         LogEntryCodec.LogEntry entry = LogEntryCodec.decode(requests.entry());
         return Optional.of(new OrderedEntry(
                 record.index(), entry.stampNanos(), entry.dayMillis(), entry.envelopes(), entry.crc()));
+    }
+
+    /** Returns whether this node knows that a member had committed more than its log has now. Reads a file. */
+    public boolean knowsLossOf(NodeId id, int incarnation, StoppedLog its) {
+        return CommitsFile.read(directory).getOrDefault(RaftPeers.id(id, incarnation).toString(), 0L) > Math.max(0, its.index);
     }
 }

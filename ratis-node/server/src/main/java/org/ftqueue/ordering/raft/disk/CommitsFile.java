@@ -1,5 +1,6 @@
 package org.ftqueue.ordering.raft.disk;
 
+import java.io.InputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -26,16 +27,12 @@ public final class CommitsFile {
 
     private CommitsFile() {}
 
-    /** Returns the stored indices by Raft id; none if the file is missing or invalid. */
-    public static Map<String, Long> read(RaftDirectory directory) throws IOException {
-        Path file = directory.commits();
-        if (!Files.exists(file) || Files.size(file) > MOST_BYTES) {
-            return Map.of();
-        }
+    /** Returns the stored indices by Raft id; none if the file is missing, unreadable or invalid. */
+    public static Map<String, Long> read(RaftDirectory directory) {
         CRC32C crc = new CRC32C();
-        DataInputStream in =
-                new DataInputStream(new CheckedInputStream(new ByteArrayInputStream(Files.readAllBytes(file)), crc));
-        try {
+        try (InputStream file = Files.newInputStream(directory.commits())) {
+            DataInputStream in = new DataInputStream(
+                    new CheckedInputStream(new ByteArrayInputStream(file.readNBytes(MOST_BYTES)), crc));
             int format = in.readUnsignedByte();
             Map<String, Long> commits = new TreeMap<>();
             for (int left = in.readUnsignedByte(); left > 0; left--) {
@@ -43,7 +40,7 @@ public final class CommitsFile {
             }
             int expected = (int) crc.getValue();
             return format == FORMAT && in.readInt() == expected ? commits : Map.of();
-        } catch (EOFException | UTFDataFormatException invalid) {
+        } catch (IOException invalid) {
             return Map.of();
         }
     }

@@ -36,8 +36,10 @@ public final class OlderCopies {
 
     private final Map<String, Long> reported = new HashMap<>();
 
-    /** Confined to the thread that calls {@link #store}. */
+    /** Confined to the thread that calls {@link #store}, as the next one. */
     private Map<String, Long> stored = Map.of();
+
+    private boolean hasWarnedOfFile;
 
     private record Answer(long term, boolean preVote, boolean granted) {}
 
@@ -53,12 +55,16 @@ public final class OlderCopies {
                 CommitsFile.write(directory(division), known);
                 stored = known;
             }
-        } catch (IOException full) {
-            // The next call tries again.
+        } catch (IOException failed) {
+            if (!hasWarnedOfFile) {
+                events.warning("cannot write " + directory(division).commits() + ": " + failed
+                        + "; until it can, this node does not recognise an older copy of a disk after a restart");
+            }
+            hasWarnedOfFile = true;
         }
     }
 
-    private Map<String, Long> known(RaftServer.Division division) throws IOException {
+    private Map<String, Long> known(RaftServer.Division division) {
         Collection<CommitInfoProto> heard = division.getCommitInfos();
         List<String> others = others(division);
         synchronized (this) {
@@ -144,7 +150,7 @@ public final class OlderCopies {
     }
 
     /** Ratis gives the index 0 to a member of which it knows nothing. */
-    private boolean hasForgotten(RaftServer.Division division, String member, TermIndexProto last) throws IOException {
+    private boolean hasForgotten(RaftServer.Division division, String member, TermIndexProto last) {
         long committed = known(division).getOrDefault(member, 0L);
         boolean forgotten = committed > 0 && last.getIndex() < committed;
         if (forgotten && isNews(member, committed)) {

@@ -45,6 +45,13 @@ class CommitsFileTest {
     }
 
     @Test
+    void anUnreadableFileCountsAsEmpty() throws IOException {
+        Files.createDirectory(directory.commits());
+
+        assertThat(CommitsFile.read(directory)).isEmpty();
+    }
+
+    @Test
     void aDamagedOrCutFileCountsAsEmpty() throws IOException {
         for (int at = 0; at < STORED.length; at++) {
             byte[] damaged = STORED.clone();
