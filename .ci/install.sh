@@ -52,7 +52,7 @@ current-django() {
     return 1
   fi
   python-environment "$tools/django" python=3.12 pip django==6.0.3 gunicorn==25.1.0 gevent==25.9.1 uvicorn==0.54.0 \
-    psycopg==3.3.3 mysqlclient==2.2.4 opentelemetry-sdk==1.44.0
+    psycopg==3.3.3 mysqlclient==2.2.4 opentelemetry-sdk==1.44.0 pytest==9.1.1 pytest-django==4.12.0
 }
 
 # For tasks beside other libraries, and for the drivers of databases.

@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, Literal, TypeVar
 
 from ._wire import _checkpoints, _record_replies, _replies
 from ._wire._codec import sized
@@ -25,6 +25,8 @@ T = TypeVar("T", covariant=True)
 Queue = str | int
 Queues = Queue | Sequence[Queue]
 Duration = float | timedelta
+#: How long a unique key lasts.
+Until = Literal["started", "done"]
 
 _MAX_BATCH = 10_000
 _MAX_BATCH_BYTES = 1 << 20
@@ -111,6 +113,7 @@ def push(
     unique: str | None = None,
     replace: bool = False,
     batch: str | None = None,
+    until: Until = "started",
 ) -> Command[Pushed]:
     """Adds all items at the end of the queue, or none. A str is stored as UTF-8.
 
@@ -118,10 +121,12 @@ def push(
     A second push with the same `key` within `key_for` stores nothing. With `ids`, the reply has the id of each item.
     Of the items of one `group`, one is leased at a time, in the order of their pushes. In a fair queue, it is the tenant.
     Nothing is stored while an item with the key `unique` waits for its first delivery. With `replace`, that item gets this body
-    and these attributes, and keeps its time. The items become members of `batch`.
+    and these attributes, and keeps its time. With `until="done"`, the key lasts through runs and retries. The items become
+    members of `batch`.
     """
     target, bodies = _reference(queue), _batch(items)
     adds = (queue, len(items), len(bodies) - 2 - 4 * len(items))
+    lasts = b"" if until == "started" else _until_done(until, unique is not None, replace)
     needs_tags = at or attributes or group is not None or ids or unique is not None or replace or batch is not None
     if not (delay or ttl or key is not None or key_for or needs_tags):
         return Command(b"\x03" + target + bodies, _replies.pushed, adds)
@@ -144,9 +149,19 @@ def push(
     if adds[2] > 1_065_024:
         raise ValueError("bodies and attributes of one push have at most 1,065,024 bytes; push fewer items at once")
     values = (_unless_zero(delay_millis), key_bytes, _unless_zero(key_millis), pairs, due, _unless_zero(ttl_millis), group_bytes)
-    later = (_optional(unique, "unique key"), b"\x01" if replace else b"", _optional(batch, "batch name"))
+    later = (_optional(unique, "unique key"), b"\x01" if replace else b"", _optional(batch, "batch name"), lasts)
     encoded = (b"\x11" if ids else b"\x10") + target + _tags(values + later) + bodies
     return Command(encoded, _replies.pushed, adds, group=group_bytes.decode())
+
+
+def _until_done(until: str, has_key: bool, replace: bool = False) -> bytes:
+    if until != "done":
+        raise ValueError("a unique key lasts until 'done' or until 'started'")
+    if not has_key:
+        raise ValueError("only a unique key can last until done; give unique")
+    if replace:
+        raise ValueError("a job that has begun cannot be replaced; give either replace or until='done'")
+    return b"\x01"
 
 
 def push_remembered(item: Item | Lease, call: bytes, push: Command[Pushed], *, occurrence: int = 1) -> Command[PushedCall]:
@@ -397,6 +412,7 @@ def add_schedule(
     ttl: Duration = 0,
     group: str | None = None,
     attributes: Mapping[str, str] | None = None,
+    until: Until = "started",
 ) -> Command[bool]:
     """Has the cluster push the item once for each due time: by `cron` in `zone` (default: UTC), or `every` so long.
 
@@ -415,7 +431,8 @@ def add_schedule(
         raise TypeError("unique must be True or False; the unique key of a schedule is schedule:NAME")
     fields = _label(name, "name") + _label(label) + _small_item(item) + times
     key = f"schedule:{name}".encode() if unique else b""
-    options = (_attributes(attributes or {}), b"", _unless_zero(_millis("ttl", ttl)), _optional(group, "group"), key)
+    later = (key, b"", b"", b"" if until == "started" else _until_done(until, unique))
+    options = (_attributes(attributes or {}), b"", _unless_zero(_millis("ttl", ttl)), _optional(group, "group"), *later)
     if any(options):
         fields += b"\x04" + sized(2, _tags(options, first=4))
     return Command(b"\x20" + bytes([replace]) + fields + b"\x00", _replies.changed)

@@ -37,6 +37,7 @@ class ScheduleOptions:
     ttl: timedelta = timedelta(0)
     group: str | None = None
     unique: str | None = None
+    until: str = "started"
 
 
 class _ScheduleFields(NamedTuple):

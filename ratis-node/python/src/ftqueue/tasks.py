@@ -14,6 +14,7 @@ from typing import Any, Generic, ParamSpec, Protocol, TypeVar, overload
 
 from . import commands
 from ._connection._forms import finished
+from ._tasks import _own_key
 from ._tasks._hooks import Hook, Hooks
 from ._tasks._periodic import Periodic
 from ._tasks._task_queues import TaskQueues, item_in_once
@@ -25,7 +26,7 @@ from ._worker._limits import Limits
 from ._worker._run import run_of
 from ._worker._work_item import WorkItem, handled, with_inherited_group
 from .client import AsyncTransaction, Client, Transaction
-from .commands import Duration
+from .commands import Duration, Until
 from .errors import FtqError, PermanentFailureError
 from .items import Pushed
 from .jobs import Job, _Jobs
@@ -38,7 +39,9 @@ H = TypeVar("H", bound=Hook)
 class _Store(_Jobs, Protocol):
     """Where jobs go: the cluster, or the memory of a test."""
 
-    async def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None, suspends: bool) -> Pushed: ...
+    async def push(
+        self, queue: str, bodies: Sequence[bytes], options: Mapping[str, Any], call: bytes | None, suspends: bool
+    ) -> Pushed: ...
 
     def prepare_row(self, item: WorkItem, queue: str) -> None: ...
 
@@ -243,6 +246,7 @@ class Task(Generic[P, R]):
         batch: str | None = None,
         attributes: Mapping[str, str] | None = None,
         remember: bool | None = None,
+        until: Until | None = None,
     ) -> Task[P, R]:
         """Returns a copy that enqueues with these options of `Client.push`. A `unique` key holds for this task only.
 
@@ -251,6 +255,7 @@ class Task(Generic[P, R]):
         """
         key = None if unique is None else _task_bodies.unique_key(self.name, unique)
         given = {"delay": delay, "at": at, "ttl": ttl, "unique": key, "replace": replace, "group": group, "batch": batch}
+        given["until"] = until
         changed = copy.copy(self)
         changed._options = self._options | {name: value for name, value in given.items() if value is not None}
         if attributes is not None:
@@ -277,7 +282,8 @@ class Task(Generic[P, R]):
         return await self._enqueue(self.body(*args, **kwargs), suspends=True)
 
     async def _enqueue(self, body: bytes, suspends: bool) -> Job[R]:
-        store, options = self._tasks._store, with_inherited_group(self._options)
+        store, options = self._tasks._store, _own_key.marked(with_inherited_group(self._options))
+        _own_key.require_other(self.queue, options)
         if item := item_in_once():
             # This never suspends, since the transaction could end meanwhile.
             store.prepare_row(item, self.queue)
@@ -285,12 +291,12 @@ class Task(Generic[P, R]):
             return Job(store, self.queue, "")
         call = _remembered.call_of(self.queue, body, options) if self._remember and handled.get() else None
         with _push_hooks.pushing(False, self.queue, body, **options) as options:
-            pushed = await store.push(self.queue, body, options, call, suspends)
+            pushed = await store.push(self.queue, [body], options, call, suspends)
         return Job(store, self.queue, pushed.ids[0], pushed.stored)
 
     def enqueue_with(self, commit: WorkItem | Transaction | AsyncTransaction, /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Enqueues only if the run of this item succeeds, as `item.push` does, or with a transaction. The queue must exist."""
-        commit.push(self.queue, self.body(*args, **kwargs), **with_inherited_group(self._options))
+        commit.push(self.queue, self.body(*args, **kwargs), **_own_key.marked(with_inherited_group(self._options)))
 
     @contextmanager
     def after_batch(self, batch: str, /, *args: P.args, **kwargs: P.kwargs) -> Iterator[str]:

@@ -2,17 +2,13 @@
 
 import asyncio
 import inspect
-from collections.abc import Awaitable, Callable, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from ._connection._forms import finished
 from ._tasks._memory_jobs import EnqueuedJob, MemoryJobs
 from ._worker import _calls
-from ._worker._run import current_task, run_of
-from ._worker._simulated_job import Faults, Interrupts, Output, PushedItem, SimulatedJob
-from .errors import PermanentFailureError, WorkerFaultError
-from .jobs import Job
+from ._worker._simulated_job import Faults, Interrupts, Output, PushedItem, SimulatedJob, run_to_end
 from .tasks import Tasks
 from .worker import WorkItem
 
@@ -36,7 +32,7 @@ def call(
     if inspect.iscoroutinefunction(handler):
         return asyncio.run(call_async(handler, body, twice=twice, interrupt_after=interrupt_after, **fields))
     job = SimulatedJob(body, fields, faults := Faults(twice, interrupt_after))
-    _run(handler, job)
+    run_to_end(handler, job)
     faults.require_reached()
     return job.output
 
@@ -60,33 +56,24 @@ async def call_async(
 
 
 @contextmanager
-def in_memory(tasks: Tasks, *, twice: bool = False, interrupt_after: Interrupts = False) -> Iterator[MemoryJobs]:
-    """Keeps the jobs that are enqueued during the block, in any thread, until the test calls `run`. Options are as in `call`."""
+def in_memory(tasks: Tasks | None = None, *, twice: bool = False, interrupt_after: Interrupts = False) -> Iterator[MemoryJobs]:
+    """Keeps the jobs that are enqueued during the block, in any thread, until the test calls `run`. Options are as in `call`.
 
-    def run(body: bytes, fields: Mapping[str, Any]) -> bytes | None:
-        handle = Job[object](jobs, fields["queue"], fields["id"])
-        job = SimulatedJob(body, fields, faults, lambda: handle.status().state == "cancelled")
+    Without `tasks`, these are the jobs of Django's backends.
+    """
+    faults = Faults(twice, interrupt_after)
+    if tasks is None:
+        from .django import _memory
+
+        with _memory.fresh(faults) as jobs:
+            yield jobs
+    elif not isinstance(tasks, Tasks):
+        raise TypeError(f"in_memory takes a Tasks, not a {type(tasks).__name__}; in Django, give no argument")
+    else:
+        former = tasks._store
+        jobs = tasks._store = MemoryJobs(tasks.handle, faults)
         try:
-            _run(tasks.handle, job)
+            yield jobs
         finally:
-            for each in job.output:
-                finished(jobs.push(str(each.queue), each.body, each.options, None, suspends=False))
-        return job.output.result
-
-    former, faults = tasks._store, Faults(twice, interrupt_after)
-    jobs = tasks._store = MemoryJobs(run)
-    try:
-        yield jobs
-    finally:
-        tasks._store = former
+            tasks._store = former
     faults.require_reached()
-
-
-def _run(handler: Callable[[WorkItem], object], job: SimulatedJob) -> None:
-    for item in job.runs(current_task()):
-        with job.running():
-            if (raised := _calls.call(handler, item)) is not None:
-                excused = run_of(item).interrupted or isinstance(raised, (PermanentFailureError, WorkerFaultError, ImportError))
-                if not excused and (used_up := run_of(item).limits.used_up(item.deliveries)):
-                    raise used_up from raised
-                raise raised

@@ -14,7 +14,7 @@ from ._connection._engine import Engine, ItemWait, complete
 from ._connection._failures import DescribedError, describe
 from ._worker import _clock, _deaths, _held_group, _left_jobs, _presence
 from ._worker._ahead import JobsAhead
-from ._worker._causes import TakenBackError
+from ._worker._causes import TakenBackError, of_worker
 from ._worker._excuses import uncounted_deliveries
 from ._worker._held_takes import HoldingWait, TakeSession
 from ._worker._insisting import insist, is_cancelled, is_lost
@@ -193,7 +193,7 @@ class Worker:
         return Phase.STOPPING if self._hurried_at == math.inf else Phase.LEAVING
 
     def _fail(self, why: Exception) -> None:
-        self._failure = self._failure or why
+        self._failure = self._failure or of_worker(why)
         self._stop_taking()
 
     def _check_certificate(self) -> None:

@@ -172,6 +172,22 @@ class InMemoryTest(WithTasks):
         first, second = self.echo.using(unique="k").enqueue(1), self.echo.using(unique="k", replace=True).enqueue(2)
         self.assertEqual((second.id, second.stored, second.result(wait=1)), (first.id, False, [2]))
 
+    def test_a_job_cannot_enqueue_its_own_key_until_done_but_its_acknowledgement_can(self):
+        runs = []
+
+        @self.tasks.task
+        def poll():
+            runs.append(current_item().id)
+            self.assertRaisesRegex(RuntimeError, "holds that unique key", lasting.enqueue)
+            if len(runs) < 2:
+                lasting.enqueue_with(current_item())
+
+        lasting = poll.using(unique="k", until="done")
+        self.assertEqual([lasting.enqueue().stored for _ in range(2)], [True, False])
+        self.assertEqual(self.jobs.run(), 2)
+        self.assertRaisesRegex(ValueError, "cannot be replaced", lasting.using(replace=True).enqueue)
+        self.assertRaisesRegex(ValueError, "give unique", poll.using(until="done").enqueue)
+
     def test_a_job_that_runs_twice_enqueues_again_unless_it_remembers(self):
         @self.tasks.task
         def parent():

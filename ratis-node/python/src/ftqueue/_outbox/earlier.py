@@ -34,3 +34,12 @@ class EarlierRows(NamedTuple):
                 matches.append((f"{column} = ?", value))
         sql = f"SELECT max(id) FROM {outbox.table()} WHERE queue = ? AND ({' OR '.join(each for each, _ in matches)})"
         return sql + ("" if up_to is None else f" AND id <= {up_to}"), [self.queue, *(each for _, each in matches)]
+
+
+class RowsOfBatch(NamedTuple):
+    """The rows that the closing of a batch must not overtake."""
+
+    name: str
+
+    def last_id(self, outbox: Outbox, up_to: int | None, is_readable: bool) -> tuple[str, list[object]]:
+        return f"SELECT max(id) FROM {outbox.table()} WHERE held IN (TRUE, FALSE) AND batch = ?", [self.name]

@@ -19,6 +19,8 @@ LARGE = ("body", "body_bytes", "attributes")
 NAMES = ("group_key", "unique_key", "dedup_key", "follow_up_queue")
 NUMBERS = ("delay_ms", "due_at_ms", "ttl_ms", "dedup_ms", "within_ms")
 
+#: This attribute is an option, so the tables of earlier releases need no new column.
+_UNTIL = "ftqueue.until"
 _LAST_MILLIS = 253_402_300_799_000
 _JSON_RULE = 'attributes must be a JSON object such as {"tenant": "acme"}, with each name once, and no lists or objects as values'
 
@@ -43,6 +45,10 @@ def command(columns: Columns) -> bytes:
     _require("unique_key" in row or "replaces" not in row, "replaces needs unique_key")
     _require(not (_millis(row, "delay_ms") and "due_at_ms" in row), "delay_ms and due_at_ms exclude each other")
     tags = {tag: _tag(row, name) for tag, name in enumerate(OPTIONS, 1) if name in row}
+    if (until := _attributes(row).get(_UNTIL)) is not None:
+        rule = f"the attribute {_UNTIL} must be done, and needs unique_key without replaces"
+        _require(until == "done" and "unique_key" in row and "replaces" not in row, rule)
+        tags[_pushes.UNTIL_DONE_TAG] = b"\x01"
     _require(row.get("due_at_ms", 0) <= _LAST_MILLIS, "the time of a push is between the years 1970 and 9999")
     return _pushes.encoded(queue, tags, [body])
 
@@ -57,7 +63,7 @@ def label(row: Columns, column: str) -> str:
 
 def _tag(row: Columns, column: str) -> bytes:
     if column == "attributes":
-        return commands._attributes(_attributes(row))
+        return commands._attributes({name: value for name, value in _attributes(row).items() if name != _UNTIL})
     if column in NUMBERS:
         return struct.pack(">Q", row[column] if column == "due_at_ms" else _millis(row, column))
     return b"\x01" if column == "replaces" else label(row, column).encode()

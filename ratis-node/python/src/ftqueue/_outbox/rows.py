@@ -24,20 +24,22 @@ def insert(outbox: Outbox, command: Command[Any]) -> tuple[str, list[object]]:
     Raises ValueError for a command that the outbox cannot keep.
     """
     push = _pushes.read_push(command.encoded)
-    row = _of_push(push, command.encoded) if push else _of_batch(command)
+    row = _of_push(push) if push else _of_batch(command)
     return f"INSERT INTO {outbox.table()} ({', '.join(row)}) VALUES ({', '.join('?' * len(row))})", list(row.values())
 
 
-def _of_push(push: _pushes.Push, encoded: bytes) -> dict[str, object]:
+def _of_push(push: _pushes.Push) -> dict[str, object]:
     """Prefers the readable columns, in which plain SQL can correct a refused row."""
-    tags = push.tags
+    tags = dict(push.tags)
+    lasts = tags.pop(_pushes.UNTIL_DONE_TAG, None)
     options: dict[str, Any] = {OPTIONS[tag - 1]: _column(OPTIONS[tag - 1], value) for tag, value in tags.items() if value}
     if options.get("due_at_ms", 0) > time.time() * 1000 + MOST_MILLIS:
         raise ValueError("an item is due in at most 366 days; give an earlier time")
     # PostgreSQL stores no NUL in a text.
-    if len(push.bodies) > 1 or isinstance(push.queue, int) or any("\0" in str(each) for each in options.values()):
+    if lasts or len(push.bodies) > 1 or isinstance(push.queue, int) or any("\0" in str(each) for each in options.values()):
         # A relay takes no push that asks for ids.
-        return {"queue": str(push.queue), "push": _pushes.encoded(push.queue, tags, push.bodies), "batch": options.get("batch")}
+        encoded = _pushes.encoded(push.queue, push.tags, push.bodies)
+        return {"queue": str(push.queue), "push": encoded, "batch": options.get("batch")}
     with suppress(UnicodeDecodeError):
         if b"\0" not in push.bodies[0]:
             return {"queue": push.queue, "body": push.bodies[0].decode(), **options}

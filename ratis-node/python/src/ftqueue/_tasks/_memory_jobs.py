@@ -1,4 +1,4 @@
-"""Stands in for the cluster in a test of tasks. It has no clock and no retries."""
+"""Stands in for the cluster and its worker in a test of tasks."""
 
 import asyncio
 import threading
@@ -9,12 +9,15 @@ from typing import Any, NamedTuple
 from .. import commands
 from .._connection._failures import describe
 from .._wire import _task_bodies
+from .._worker import _django_transactions
 from .._worker._run import current_run
+from .._worker._simulated_job import Faults, SimulatedJob, run_to_end
 from .._worker._work_item import WorkItem
-from ..commands import Duration
+from ..commands import Command, Duration
 from ..errors import Reason, RejectedError
-from ..items import Failure, Pushed
+from ..items import Pushed
 from ..records import ItemState, QueuedItem
+from ._memory_queues import MemoryQueues
 
 
 class EnqueuedJob(NamedTuple):
@@ -27,23 +30,31 @@ class EnqueuedJob(NamedTuple):
     options: Mapping[str, Any]
 
 
+class _Row(NamedTuple):
+    """A command of a database transaction. `stored` gets its reply."""
+
+    command: Command[Any]
+    options: Mapping[str, Any]
+    stored: Callable[[Pushed], None]
+
+
 class MemoryJobs:
     """The jobs of `testing.in_memory`. Any thread may enqueue."""
 
-    def __init__(self, run: Callable[[bytes, Mapping[str, Any]], bytes | None]) -> None:
-        self._run, self._lock = run, threading.RLock()
-        self._items: dict[str, QueuedItem] = {}
-        #: The options of each job that has not run, by its id.
-        self._waiting: dict[str, Mapping[str, Any]] = {}
-        #: The queue, the body and the group of the follow-up of each unfinished batch, and whether it comes always.
-        self._follow_ups: dict[str, tuple[str, bytes, str | None, bool]] = {}
-        self._closed: set[str] = set()
+    def __init__(self, handler: Callable[[WorkItem], object], faults: Faults) -> None:
+        self._handler, self._faults, self._lock = handler, faults, threading.RLock()
+        self._queues = MemoryQueues()
+        self._rows: list[tuple[_Row, Sequence[_django_transactions.Hook]]] = []
 
     @property
     def waiting(self) -> list[EnqueuedJob]:
-        """The jobs that have not run, oldest first."""
+        """The jobs that have not run, oldest first. Those of Django's open transactions are among them."""
         with self._lock:
-            items = [(self._items[id], options) for id, options in self._waiting.items()]
+            self._settle()
+            queues = self._queues.copy()
+            for row in _django_transactions.not_rolled_back(self._rows):
+                queues.execute(row.command, row.options)
+        items = [(queues.items[id], job.options) for id, job in queues.waiting.items()]
         return [EnqueuedJob(*_task_bodies.decode(item.body)[:3], item.queue, options) for item, options in items]
 
     def run(self) -> int:
@@ -51,90 +62,101 @@ class MemoryJobs:
 
         Raises what a task raises. That job is dead then, and the others still wait.
         """
+        return self._run_all(only_due=False)
+
+    def run_due(self) -> int:
+        """As `run`, but a delayed job waits until `advance` has reached its time."""
+        return self._run_all(only_due=True)
+
+    def advance(self, duration: Duration) -> None:
+        """Moves the time of these jobs, and no other clock. A job whose `ttl` ends is dead, and does not run."""
+        with self._lock:
+            self._settle()
+            self._queues.advance(commands._millis("duration", duration))
+
+    def _run_all(self, only_due: bool) -> int:
         count = 0
-        while item := self._next():
-            fields = {name: getattr(item, name) for name in ("id", "queue", "attributes", "group", "batch")}
-            try:
-                result = self._run(item.body, fields)
-                with self._lock:
-                    if self._items[item.id].state != "cancelled":
-                        self._items[item.id] = replace(item, state="done", result=result)
-            except Exception as error:
-                self._items[item.id] = replace(item, state="dead", failure=Failure(describe(error), None, item.queue, "test"))
-                raise
+        while item := self._take(only_due):
+            self._run(item)
             count += 1
         return count
 
-    async def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None, suspends: bool) -> Pushed:
+    def _take(self, only_due: bool) -> QueuedItem | None:
+        with self._lock:
+            self._settle(also_open=True)
+            return self._queues.take(only_due)
+
+    def _run(self, item: QueuedItem) -> None:
+        items, results = self._queues.items, list[tuple[Command[Any], Mapping[str, Any]]]()
+        fields = {name: getattr(item, name) for name in ("id", "queue", "attributes", "group", "batch")}
+        job = SimulatedJob(
+            item.body, fields, self._faults, lambda: items[item.id].state == "cancelled", lambda *each: results.append(each)
+        )
+        try:
+            run_to_end(self._handler, job)
+            with self._lock:
+                if items[item.id].state != "cancelled":
+                    items[item.id] = replace(items[item.id], state="done", result=job.output.result)
+        except Exception as error:
+            self._queues.fail(item.id, describe(error))
+            raise
+        finally:
+            for command, options in results:
+                self._execute(command, options)
+
+    def _execute(self, command: Command[Any], options: Mapping[str, Any]) -> Pushed:
+        with self._lock:
+            self._settle()
+            return self._queues.execute(command, options)
+
+    def _add_row(self, command: Command[Any], options: Mapping[str, Any], stored: Callable[[Pushed], None]) -> None:
+        """Executes the command unless one of this thread's open `atomic` blocks rolls back."""
+        with self._lock:
+            self._rows.append((_Row(command, options, stored), _django_transactions.marks()))
+
+    def _settle(self, also_open: bool = False) -> None:
+        with self._lock:
+            rows, ended, self._rows = self._rows, self._rows[:0], []
+            for each in rows:
+                (ended if also_open or _django_transactions.is_decided(each[1]) else self._rows).append(each)
+            for row in _django_transactions.not_rolled_back(ended):
+                row.stored(self._queues.execute(row.command, row.options))
+
+    async def push(
+        self, queue: str, bodies: Sequence[bytes], options: Mapping[str, Any], call: bytes | None, suspends: bool
+    ) -> Pushed:
         """Checks the options as the client does, and honours unique keys. A running job remembers the push as this `call`."""
 
         async def store(_: object) -> Pushed:
-            return self._store(queue, body, options)
+            return self._execute(push, options)
 
-        push, run = commands.push(queue, body, ids=True, **options), current_run()
+        push, run = commands.push(queue, *bodies, ids=True, **options), current_run()
         return await (run.calls.push(call, push, store) if call and run and run.is_here and not run.cluster else store(push))
 
     def prepare_row(self, item: WorkItem, queue: str) -> None:
         """There are no queues to create."""
 
-    def _store(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed:
-        with self._lock:
-            if (batch := options.get("batch")) and batch not in self._follow_ups:
-                raise RejectedError(Reason.NO_SUCH_BATCH, f"there is no batch {batch!r}")
-            for id, others in self._waiting.items() if options.get("unique") else ():
-                if (self._items[id].queue, others.get("unique")) == (queue, options["unique"]):
-                    if options.get("replace"):
-                        self._items[id] = _ready(id, queue, body, options)
-                    return Pushed(False, -1, (id,))
-            id = f"1-{len(self._items)}"
-            self._items[id], self._waiting[id] = _ready(id, queue, body, options), options
-            return Pushed(True, len(self._waiting), (id,))
-
     async def status(self, queue: str, id: str, wait: Duration, suspends: bool) -> QueuedItem:
         """A wait runs the jobs, as a worker would meanwhile. They may block, so a task lets a thread run them."""
-        if id not in self._items:
+        if id not in self._queues.items:
             raise RejectedError(Reason.NO_SUCH_ITEM, f"there is no item {id}")
-        if wait and id in self._waiting:
+        if wait and id in self._queues.waiting:
             await asyncio.to_thread(self.run) if suspends else self.run()
-        return self._items[id]
+        return self._queues.items[id]
 
     async def cancel(self, queue: str, id: str, suspends: bool) -> ItemState | None:
         """Returns the state that the job had, as `Client.cancel` does."""
         with self._lock:
-            item = self._items.get(id)
+            item = self._queues.items.get(id)
             if not item or item.state in ("done", "cancelled"):
                 return None
             if item.state != "dead":
-                self._waiting.pop(id, None)
-                self._items[id] = replace(item, state="cancelled")
+                self._queues.waiting.pop(id, None)
+                self._queues.items[id] = replace(item, state="cancelled")
             return item.state
 
     def open_batch(self, name: str, queue: str, body: bytes, group: str | None = None, always: bool = False) -> None:
-        self._follow_ups[name] = queue, body, group, always
+        self._execute(commands.open_batch(name, queue, body, group=group, always=always), {})
 
     def close_batch(self, name: str) -> None:
-        self._closed.add(name)
-
-    def _next(self) -> QueuedItem | None:
-        with self._lock:
-            while self._closed and not self._waiting:
-                name = self._closed.pop()
-                states = [item.state for item in self._items.values() if item.batch == name]
-                counts = {"batch": name, "done": str(states.count("done")), "failed": str(len(states) - states.count("done"))}
-                queue, body, group, always = self._follow_ups[name]
-                # Otherwise the batch is blocked for good, since nothing is retried.
-                if always or counts["failed"] == "0":
-                    del self._follow_ups[name]
-                    self._store(queue, body, {"attributes": counts, "group": group})
-            if not self._waiting:
-                return None
-            del self._waiting[id := next(iter(self._waiting))]
-            self._items[id] = replace(self._items[id], state="leased", deliveries=1)
-            return self._items[id]
-
-
-def _ready(id: str, queue: str, body: bytes, options: Mapping[str, Any]) -> QueuedItem:
-    unset: dict[str, Any] = dict.fromkeys(("pushed_at", "due_at", "expires_at", "holder", "failure", "done_at", "result"))
-    given: dict[str, Any] = {name: options.get(name) for name in ("group", "batch")}
-    given["attributes"] = options.get("attributes") or {}
-    return QueuedItem(id=id, queue=queue, state="ready", deliveries=0, body=body, length=len(body), **given, **unset)
+        self._execute(commands.close_batch(name), {})

@@ -51,8 +51,8 @@ class Periodic:
                 raise ValueError("give it a name with the characters A-Z a-z 0-9 _ . -")
             if not isinstance(cron, str) or not isinstance(zone, str):
                 raise TypeError("cron and zone must each be a str, such as '0 9 * * MON-FRI' and 'Europe/Berlin'")
-            if others := push.keys() - {"ttl", "group"}:
-                raise ValueError(f"it cannot have the option {min(others)}; only ttl, group and attributes apply")
+            if others := push.keys() - {"ttl", "group", "until"}:
+                raise ValueError(f"it cannot have the option {min(others)}; only ttl, group, until and attributes apply")
             if type(overlap) is not bool or (not overlap and "group" in push):
                 raise ValueError("overlap must be True, or False for a task without a group")
             #: Keeps its runs apart; empty if they may overlap.

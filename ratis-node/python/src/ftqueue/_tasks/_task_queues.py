@@ -15,6 +15,7 @@ from .. import commands
 from .._connection._forms import execute
 from .._connection._settings import resolve
 from .._worker import _remembered
+from .._worker._causes import of_worker
 from .._worker._handlers import stop_signals
 from .._worker._level import LevelWait
 from .._worker._run import Run, current_run, run_of
@@ -66,9 +67,11 @@ class TaskQueues:
         run = current_run()
         return run if run and run.cluster and _remembered.is_cluster_of(run, self.client) else None
 
-    async def push(self, queue: str, body: bytes, options: Mapping[str, Any], call: bytes | None, suspends: bool) -> Pushed:
+    async def push(
+        self, queue: str, bodies: Sequence[bytes], options: Mapping[str, Any], call: bytes | None, suspends: bool
+    ) -> Pushed:
         """A running job remembers the push as this `call`."""
-        push = commands.push(queue, body, ids=True, **options)
+        push = commands.push(queue, *bodies, ids=True, **options)
         if call and (run := self.running_job()) and run.is_here:
             return await run.calls.push(call, push, partial(self._send, queue, suspends))
         return await self._send(queue, suspends, push)
@@ -135,7 +138,7 @@ class TaskQueues:
         finally:
             give_up()
         if failures:
-            raise failures[0]
+            raise of_worker(failures[0])
         return True
 
     async def _send(self, queue: str, suspends: bool, push: Command[T]) -> T:

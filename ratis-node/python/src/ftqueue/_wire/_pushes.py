@@ -12,7 +12,7 @@ from ._codec import Reader, sized
 _PLAIN_PUSH, _DELAYED_PUSH, _PUSH_FOR_IDS = 0x03, 0x08, 0x11
 _TAGGED_PUSHES = (0x10, _PUSH_FOR_IDS)
 OPEN_BATCH, CLOSE_BATCH = (0x22, 0x27, 0x56), 0x23
-_KEY_TAG, _ATTRIBUTES_TAG, _GROUP_TAG, _UNIQUE_TAG, BATCH_TAG = 2, 4, 7, 8, 10
+_KEY_TAG, _ATTRIBUTES_TAG, _GROUP_TAG, _UNIQUE_TAG, BATCH_TAG, UNTIL_DONE_TAG = 2, 4, 7, 8, 10, 11
 _TIME_TAGS = (1, 5)
 
 
@@ -88,6 +88,22 @@ def opened_batch(step: Command[Any]) -> bytes:
     return Reader(step.encoded, 1).sized(1) if step.encoded[0] in OPEN_BATCH else b""
 
 
+class Opening(NamedTuple):
+    """The follow-up of a batch, and whether it comes also if members have failed."""
+
+    queue: str
+    body: bytes
+    group: str | None
+    always: bool
+
+
+def read_opening(step: Command[Any]) -> Opening:
+    reader = Reader(step.encoded, 1)
+    _name, queue, body, _within, _parent = reader.sized(1), reader.text(), reader.sized(4), reader.take(8), reader.sized(1)
+    group = reader.text() if reader.at < len(step.encoded) else ""
+    return Opening(queue, body, group or None, always=step.encoded[0] != OPEN_BATCH[-1])
+
+
 def closes_early(step: Command[Any], unsent: Sequence[Command[Any]]) -> bool:
     """Tells whether the command closes a batch to which the unsent ones add members."""
     return step.encoded[0] == CLOSE_BATCH and _has_member(unsent, needed_batch(step))
@@ -114,12 +130,18 @@ def merged(steps: Sequence[Command[Any]], most: int) -> Sequence[Command[Any]]:
 
 
 def _joined(pushes: list[Push]) -> list[Command[Any]]:
-    parts: list[list[bytes]] = []
-    size, first = 0, pushes[0]
-    for body in (body for push in pushes for body in push.bodies):
-        size += first.size_of(body)
-        if not parts or len(parts[-1]) == commands._MAX_BATCH or size > commands._MAX_BATCH_BYTES:
-            parts.append([])
-            size = first.size_of(body)
-        parts[-1].append(body)
-    return [first._replace(bodies=bodies).command() for bodies in parts]
+    bodies = [body for push in pushes for body in push.bodies]
+    return [pushes[0]._replace(bodies=part).command() for part in parts(bodies, pushes[0].size_of(b""))]
+
+
+def parts(bodies: Sequence[bytes], bytes_beside_each: int) -> list[list[bytes]]:
+    """Splits the bodies into the fewest pushes."""
+    split: list[list[bytes]] = []
+    size = 0
+    for body in bodies:
+        size += len(body) + bytes_beside_each
+        if not split or len(split[-1]) == commands._MAX_BATCH or size > commands._MAX_BATCH_BYTES:
+            split.append([])
+            size = len(body) + bytes_beside_each
+        split[-1].append(body)
+    return split

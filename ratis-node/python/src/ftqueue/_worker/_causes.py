@@ -23,6 +23,7 @@ from ..errors import (
 from ._rules import Cause
 
 #: The refusals at which a run can wait.
+_WORKER_RIGHTS = ("read", "push", "take", "declare")
 OBSTACLES = (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED)
 
 
@@ -65,11 +66,23 @@ def explained(error: RejectedError, checkpoint: bool) -> Exception:
     if checkpoint and error.reason is Reason.TOO_LARGE:
         return PermanentFailureError(error.hint)
     if isinstance(missing := error.detail, MissingRight):
-        identity, right, queue = missing.identity, missing.right, missing.queue
-        # A grant would read a label with a wildcard as a pattern.
-        grant = shlex.join([identity, right, queue if isinstance(queue, str) and not re.search(r"[*?[\\]", queue) else "QUEUE"])
-        error = RejectedError(error.reason, f"{error.hint}; cancel the job, or run: ftq access grant {grant}", error.log_index)
+        hint = f"{error.hint}; cancel the job, or {_grant(missing, missing.right)}"
+        error = RejectedError(error.reason, hint, error.log_index)
     return error
+
+
+def of_worker(error: Exception) -> Exception:
+    """Returns why a worker cannot work. For a missing right on a queue, that names a grant of all that it needs there."""
+    if not (isinstance(error, RejectedError) and isinstance(error.detail, MissingRight) and error.detail.right in _WORKER_RIGHTS):
+        return error
+    hint = f"{error.hint}; {_grant(error.detail, ','.join(_WORKER_RIGHTS))}"
+    return RejectedError(error.reason, hint, error.log_index, error.detail)
+
+
+def _grant(missing: MissingRight, rights: str) -> str:
+    """A grant would read a label with a wildcard as a pattern."""
+    label = missing.queue if isinstance(missing.queue, str) and not re.search(r"[*?[\\]", missing.queue) else "QUEUE"
+    return f"run: ftq access grant {shlex.join([missing.identity, rights, label])}"
 
 
 def is_of_one_group(error: RejectedError) -> bool:

@@ -57,6 +57,11 @@ def not_rolled_back(marked: Sequence[tuple[T, Sequence[Hook]]], of_all_threads: 
     ]
 
 
+def is_decided(hooks: Sequence[Hook]) -> bool:
+    """Tells whether the blocks of these `marks` have ended, so that only the end of a TestCase can still roll them back."""
+    return all(each.has_run or not _is_open(each.connection) for each in hooks)
+
+
 def _open() -> list[Any]:
     connections = getattr(sys.modules.get("django.db"), "connections", None)
     if connections is None or not sys.modules["django.conf"].settings.configured:

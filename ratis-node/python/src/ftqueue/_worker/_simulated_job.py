@@ -13,13 +13,14 @@ from .. import commands
 from .._wire import _checkpoints
 from .._wire._pushes import read_push
 from ..commands import Command
-from ..errors import JobInterrupted, PermanentFailureError
+from ..errors import JobInterrupted, PermanentFailureError, WorkerFaultError
 from ..items import Lease
 from ..records import Progress
+from . import _calls
 from ._messages import Message, Reply, RunEnds, Save, Verdict
 from ._output import Added
 from ._remembered import Memory
-from ._run import Policy, Run, run_of
+from ._run import Policy, Run, current_task, run_of
 from ._work_item import WorkItem
 
 #: The names of checkpoints and steps, or True for all.
@@ -81,8 +82,15 @@ class SimulatedJob:
     """`output` has what a cluster would have stored so far."""
 
     def __init__(
-        self, body: bytes | str, fields: Mapping[str, Any], faults: Faults, is_cancelled: Callable[[], bool] = lambda: False
+        self,
+        body: bytes | str,
+        fields: Mapping[str, Any],
+        faults: Faults,
+        is_cancelled: Callable[[], bool] = lambda: False,
+        cluster: Callable[[Command[Any], Mapping[str, Any]], object] = lambda command, options: None,
     ) -> None:
+        """`cluster` gets each command that takes effect, with the options of a push."""
+        self._cluster = cluster
         self._body, self._fields = body.encode() if isinstance(body, str) else bytes(body), dict(fields)
         self._faults, self._is_cancelled, self.output = faults, is_cancelled, Output()
         given = self._fields.pop("checkpoints", {})
@@ -152,8 +160,22 @@ class SimulatedJob:
 
     def _push(self, results: Iterable[Command[Any]]) -> None:
         for each in results:
+            options: Mapping[str, Any] = {}
             if push := read_push(each.encoded):
-                self.output.extend(PushedItem(push.queue, body, self._options.get(push.prefix, {})) for body in push.bodies)
+                options = self._options.get(push.prefix, {})
+                self.output.extend(PushedItem(push.queue, body, options) for body in push.bodies)
+            self._cluster(each, options)
+
+
+def run_to_end(handler: Callable[[WorkItem], object], job: SimulatedJob) -> None:
+    """Raises what the handler raises."""
+    for item in job.runs(current_task()):
+        with job.running():
+            if (raised := _calls.call(handler, item)) is not None:
+                excused = run_of(item).interrupted or isinstance(raised, (PermanentFailureError, WorkerFaultError, ImportError))
+                if not excused and (used_up := run_of(item).limits.used_up(item.deliveries)):
+                    raise used_up from raised
+                raise raised
 
 
 def _new_push_time() -> datetime:

@@ -3,7 +3,8 @@
 from ._backend import Backend
 from ._current_item import current_item
 from ._limits import limits
+from ._many import after_batch, after_batch_always, enqueue_many
 from ._once import once
 from ._push_options import using
 
-__all__ = ["Backend", "current_item", "limits", "once", "using"]
+__all__ = ["Backend", "after_batch", "after_batch_always", "current_item", "enqueue_many", "limits", "once", "using"]

@@ -20,7 +20,7 @@ from ..errors import Moved, PermanentFailureError, Reason, RejectedError
 from ..jobs import Job
 from ..records import Progress, QueuedItem
 from . import _checks, _registry, _results, _values
-from ._enqueue import UNCOMMITTED, Enqueue
+from ._enqueue import UNCOMMITTED, Arguments, Enqueue
 from ._options import Options
 
 #: The id of a task that was enqueued as a row. It is random, and the cluster does not know it.
@@ -43,7 +43,8 @@ class Backend(BaseTaskBackend):
 
     @property
     def client(self) -> Client:
-        """The client of this backend, which all threads of the process share."""
+        """The client of this backend, which all threads of the process share. Raises ImproperlyConfigured in a test."""
+        self.settings.require_cluster()
         return self.settings.cluster.client
 
     def validate_task(self, task: Task) -> None:
@@ -52,10 +53,13 @@ class Backend(BaseTaskBackend):
 
     def enqueue(self, task: Task, args: Sequence[Any], kwargs: Mapping[str, Any]) -> TaskResult:
         """Raises at once for arguments or options that cannot work, also if the push waits for a commit."""
+        return self._enqueue_all(task, [(args, kwargs)])[0]
+
+    def _enqueue_all(self, task: Task, calls: Sequence[Arguments]) -> list[TaskResult]:
         self.validate_task(task)
-        enqueue = Enqueue(self, task, args, kwargs)
+        enqueue = Enqueue(self, task, calls)
         enqueue.store()
-        return enqueue.result
+        return enqueue.results
 
     def get_result(self, result_id: str) -> TaskResult:
         """Raises TaskResultDoesNotExist with the cause, or NotImplementedError with `OUTBOX: True`."""
@@ -88,7 +92,7 @@ class Backend(BaseTaskBackend):
     def cancel(self, result_id: str) -> bool:
         """Ends a job, also while it runs. Returns False if it has ended before. Raises like `get_progress`."""
         item = self._unless_ended(result_id)
-        return item is not None and Job[object](self.settings.cluster, item.queue, item.id).cancel()
+        return item is not None and Job[object](self.settings.memory or self.settings.cluster, item.queue, item.id).cancel()
 
     def get_progress(self, result_id: str) -> Progress | None:
         """Returns the last report of a job that has not ended, or None. Raises TaskResultDoesNotExist for a wrong id."""
@@ -116,6 +120,8 @@ class Backend(BaseTaskBackend):
         except (TypeError, ValueError):
             raise TaskResultDoesNotExist(f"{str(id)[:40]!r} is not the id of a job") from None
         try:
+            if memory := self.settings.memory:
+                return await memory.status("", id, 0, suspends)
             # An id begins with that of its queue.
             return await execute(self.client, commands.status(int(id.partition("-")[0]), id), suspends)
         except RejectedError as error:

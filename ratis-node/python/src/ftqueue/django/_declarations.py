@@ -15,7 +15,7 @@ from .._wire._task_bodies import Call, require_arguments
 from . import _registry, _values
 from ._options import Options
 
-_KEYS = ("task", "cron", "zone", "every", "args", "kwargs", "overlap", "group")
+_KEYS = ("task", "cron", "zone", "every", "args", "kwargs", "overlap", "group", "ttl", "until")
 
 
 def hooks(options: Options) -> Hooks:
@@ -37,7 +37,7 @@ def periodic(options: Options, queues: set[str]) -> list[Periodic]:
                 raise ValueError(f"the queue {task.queue_name!r} of its task is not in QUEUES; add it there")
         zone = entry.get("zone", (settings.TIME_ZONE or "") if "cron" in entry else "")
         with _at(f"{options.where}['PERIODIC']"):
-            more = {key: entry[key] for key in ("overlap", "group") if key in entry}
+            more = {key: entry[key] for key in ("overlap", "group", "ttl", "until") if key in entry}
             found.append(Periodic(name, task.queue_name, body, entry.get("cron", ""), zone, entry.get("every", 0), **more))
     return found
 

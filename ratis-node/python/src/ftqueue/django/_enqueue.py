@@ -1,13 +1,13 @@
-"""One call of `enqueue`: its task becomes a row of the outbox, or a direct push."""
+"""The calls of one task that are enqueued together."""
 
 import datetime
 import logging
-import uuid
-from collections.abc import Mapping, Sequence
+import os
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from django.tasks import Task
+from django.tasks import Task, TaskResult
 from django.tasks.backends.base import BaseTaskBackend
 from django.tasks.signals import task_enqueued
 from django.utils import timezone
@@ -15,122 +15,144 @@ from django.utils import timezone
 from .. import commands
 from .._connection._forms import finished
 from .._outbox.earlier import EarlierRows
-from .._tasks._task_queues import item_in_once
-from .._wire import _push_hooks
+from .._tasks import _own_key
+from .._tasks._memory_jobs import MemoryJobs
+from .._wire import _push_hooks, _pushes
 from .._wire._task_bodies import Call
 from .._worker import _remembered
 from .._worker._work_item import WorkItem, with_inherited_group
 from ..errors import RejectedError
-from . import _once, _order, _outbox, _registry, _results, _values
-from ._commits import Hook, after_commits, in_transaction
-from ._options import Options
+from ..items import Pushed
+from . import _order, _outbox, _registry, _results, _values
 from ._push_options import is_remembered, push_options
+from ._request import Request
 
 #: Begins the id of a job that waits for a commit. The cluster gives the real one.
 UNCOMMITTED = "uncommitted-"
 
+Arguments = tuple[Sequence[Any], Mapping[str, Any]]
+
 log = logging.getLogger("ftqueue")
 
 
-class Enqueue:
-    """Confined to the thread of the call, on which the hooks of its commits also run."""
+class Enqueue(Request):
+    """The calls share their options, so up to 10,000 of them are one push, or one row."""
 
-    def __init__(self, backend: BaseTaskBackend, task: Task, args: Sequence[Any], kwargs: Mapping[str, Any]) -> None:
-        self._backend, self._queue = backend, task.queue_name
-        self._settings: Options = backend.settings
-        self._row_id, self._at = uuid.uuid4().hex, datetime.datetime.now(datetime.timezone.utc)
-        self.result = _results.new_result(task, backend.alias, UNCOMMITTED + self._row_id, Call(task.module_path, args, kwargs))
-        self._call = Call(task.module_path, self.result.args, self.result.kwargs)
-        _registry.require_fit(task, self._call)
+    def __init__(self, backend: BaseTaskBackend, task: Task, calls: Sequence[Arguments]) -> None:
+        super().__init__(backend.settings)
+        self._backend, self._task, self._queue = backend, task, task.queue_name
+        self._at, name = datetime.datetime.now(datetime.timezone.utc), task.module_path
+        self._row_ids = [os.urandom(16).hex() for _ in calls]
+        self.results = [
+            _results.new_result(task, backend.alias, UNCOMMITTED + id, Call(name, args, kwargs))
+            for id, (args, kwargs) in zip(self._row_ids, calls, strict=True)
+        ]
+        self._calls = [Call(name, each.args, each.kwargs) for each in self.results]
+        # Only the number and the names of the arguments can be wrong.
+        for call in {(len(each.args), *each.kwargs): each for each in self._calls}.values():
+            _registry.require_fit(task, call)
         run_after = task.run_after
         if run_after and timezone.is_naive(run_after):
             run_after = timezone.make_aware(run_after)
-        self._options = with_inherited_group(push_options(task, run_after))
+        self._options = _own_key.marked(with_inherited_group(push_options(task, run_after)))
+        _own_key.require_other(self._queue, self._options)
+        if len(calls) > 1 and "unique" in self._options:
+            raise ValueError("these calls would share one unique key; enqueue each with its own")
+        self._parts: list[list[bytes]] = []
+        self._as_row = False
 
-    def store(self) -> None:
-        settings = self._settings
-        in_job = settings.cluster.running_job() is not None
-        if item := item_in_once():
-            self._in_once(item)
-        elif connection := _outbox.connection_in_transaction(settings):
-            self._add_row(connection, self._body(as_row=True))
-        elif in_transaction():
-            self._after_commits(None if in_job else _outbox.connection_after_commit(settings))
-        # A job that cannot push is retried, so it needs no row.
-        elif not in_job and (connection := _outbox.connection_outside_transaction(settings)):
-            self._add_row(connection, self._body(as_row=True))
-        else:
-            self._push(self._body(as_row=False))
-
-    def _body(self, as_row: bool) -> bytes:
-        """Also checks the push. The result of a row gets its id."""
+    def _prepare(self, as_row: bool) -> None:
         more = {"enqueued_at": self._at.isoformat()} if self._backend.supports_get_result else {}
-        body = _values.for_body(self._call._replace(id=self._row_id if as_row else None, more=more)).encode()
-        commands.push(self._queue, body, **self._options)
+        bodies = [
+            _values.for_body(Call(call.task, call.args, call.kwargs, id if as_row else None, more)).encode()
+            for call, id in zip(self._calls, self._row_ids, strict=True)
+        ]
+        self._parts = _pushes.parts(bodies, len(commands._attributes(self._options.get("attributes", {}))))
+        commands.push(self._queue, max(bodies, key=len), **self._options)
+        self._as_row = as_row
         if as_row:
-            _results.update(self.result, id=self._row_id)
-        return body
+            self._set_ids(self.results, self._row_ids)
+
+    def _with_results(self) -> Iterator[tuple[list[bytes], list[TaskResult]]]:
+        start = 0
+        for part in self._parts:
+            yield part, self.results[start : start + len(part)]
+            start += len(part)
 
     def _in_once(self, item: WorkItem) -> None:
-        body = self._body(as_row=True)
         self._settings.cluster.prepare_row(item, self._queue)
-        item.push(self._queue, body, **self._options)
-        after_commits(self._enqueued)
+        for part in self._parts:
+            item.push(self._queue, *part, **self._options)
 
-    def _add_row(self, connection: Any, body: bytes) -> None:
-        with _push_hooks.pushing(False, self._queue, body, **self._options) as options:
-            _outbox.insert(connection, commands.push(self._queue, body, **options))
-        if connection.in_atomic_block:
-            Hook(connection, partial(self._row_committed, connection.alias))
-        else:
-            self._row_committed(connection.alias)
+    def _insert(self, connection: Any) -> None:
+        for part in self._parts:
+            with _push_hooks.pushing(False, self._queue, *part, **self._options) as options:
+                _outbox.insert(connection, commands.push(self._queue, *part, **options))
 
-    def _row_committed(self, database: str) -> None:
-        _once.wake_relay(database)
-        self._enqueued()
+    def _add_rows_to(self, memory: MemoryJobs) -> None:
+        for part, results in self._with_results():
+            with _push_hooks.pushing(False, self._queue, *part, **self._options) as options:
+                memory._add_row(commands.push(self._queue, *part, **options), options, partial(self._pushed, results))
 
-    def _after_commits(self, connection: Any) -> None:
-        body = self._body(as_row=connection is not None)
-        if connection:
-            after_commits(partial(self._add_row, connection, body))
-        elif self._settings.outbox is not False:
-            after_commits(partial(self._push, body))
-        else:
-            with _push_hooks.pushing(True, self._queue, body, **self._options) as options:
-                pass
-            after_commits(partial(self._push_or_log, body, options))
+    def _send(self) -> None:
+        if database := self._follow_earlier_rows():
+            self._rows_committed(database)
+            return
+        for part, results in self._with_results():
+            with _push_hooks.pushing(False, self._queue, *part, **self._options) as options:
+                self._push(part, results, options, self._call_of(results))
+        self._stored()
 
-    def _push(self, body: bytes) -> None:
-        is_call = is_remembered(self.result.task)
-        call = _remembered.call_of(self._queue, _values.for_body(self._call).encode(), self._options) if is_call else None
-        with _push_hooks.pushing(False, self._queue, body, **self._options) as options:
-            if not (database := self._follow_earlier_rows(options)):
-                self._send(body, options, call)
-        self._row_committed(database) if database else self._enqueued()
-
-    def _follow_earlier_rows(self, options: Mapping[str, Any]) -> str | None:
-        """Returns the alias of a database if the task has become a row there."""
-        if self._settings.outbox is False or not (earlier := EarlierRows.of(self._queue, options)):
+    def _follow_earlier_rows(self) -> str | None:
+        """Returns the alias of a database if the calls have become rows there."""
+        if self._settings.outbox is False or self._settings.memory or not (earlier := EarlierRows.of(self._queue, self._options)):
             return None
-        return _order.wait_or_add_row(
-            self._settings, earlier, lambda: commands.push(self._queue, self._body(as_row=True), **options)
-        )
 
-    def _push_or_log(self, body: bytes, options: Mapping[str, Any]) -> None:
-        """Serves only `OUTBOX: False`. Raises only if the later pushes would wait for the cluster in vain."""
+        def insert(connection: Any) -> None:
+            self._prepare(as_row=True)
+            self._insert(connection)
+
+        return _order.wait_or_add_rows(self._settings, earlier, insert)
+
+    def _call_of(self, results: Sequence[TaskResult]) -> bytes | None:
+        if not is_remembered(self._task):
+            return None
+        bodies = [_values.for_body(Call(self._task.module_path, each.args, each.kwargs)).encode() for each in results]
+        return _remembered.call_of(self._queue, b"".join(bodies), self._options)
+
+    def _sender_without_outbox(self) -> Callable[[], None]:
+        pushes = []
+        for part, results in self._with_results():
+            with _push_hooks.pushing(True, self._queue, *part, **self._options) as options:
+                pushes.append(partial(self._push, part, results, options, None))
+        return partial(self._push_or_log, pushes)
+
+    def _push_or_log(self, pushes: Sequence[Callable[[], None]]) -> None:
+        """Raises only if the later pushes would wait for the cluster in vain."""
         try:
-            self._send(body, options, None)
+            for push in pushes:
+                push()
         except RejectedError as error:
             if error.reason.retryable:
                 raise
-            log.error("a job of task %s is lost, since its push after the commit was rejected: %s", self._call.task, error)
+            log.error("a job of task %s is lost, since its push after the commit was rejected: %s", self._task.module_path, error)
         else:
-            self._enqueued()
+            self._stored()
 
-    def _send(self, body: bytes, options: Mapping[str, Any], call: bytes | None) -> None:
-        pushed = finished(self._settings.cluster.push(self._queue, body, options, call, suspends=False))
-        _results.update(self.result, id=pushed.ids[0])
+    def _push(self, part: list[bytes], results: list[TaskResult], options: Mapping[str, Any], call: bytes | None) -> None:
+        store = self._settings.memory or self._settings.cluster
+        self._pushed(results, finished(store.push(self._queue, part, options, call, suspends=False)))
 
-    def _enqueued(self) -> None:
-        _results.update(self.result, enqueued_at=self._at)
-        task_enqueued.send_robust(type(self._backend), task_result=self.result)
+    def _pushed(self, results: Sequence[TaskResult], pushed: Pushed) -> None:
+        if not self._as_row:
+            self._set_ids(results, pushed.ids)
+
+    @staticmethod
+    def _set_ids(results: Sequence[TaskResult], ids: Sequence[str]) -> None:
+        for result, id in zip(results, ids, strict=True):
+            _results.update(result, id=id)
+
+    def _stored(self) -> None:
+        for result in self.results:
+            _results.update(result, enqueued_at=self._at)
+            task_enqueued.send_robust(type(self._backend), task_result=result)

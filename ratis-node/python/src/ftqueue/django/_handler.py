@@ -44,17 +44,25 @@ class Handler:
         logging.getLogger("django.tasks").addFilter(_attempt_is_a_warning)
 
     def __call__(self, item: WorkItem) -> None:
-        call = _values.call_of(item.body)
-        if not (task := _registry.find(call.task)):
-            raise UnknownTaskError(call.task)
-        _registry.require_fit(task, call)
+        result, call = self._find(item)
         with self._as_in_a_request():
             try:
-                self._run(self._result_of(task, call, item), call, item)
+                self._run(result, call, item)
             except (PermanentFailureError, WorkerFaultError):
                 raise
             except Exception as error:
                 raise _errors.with_class_path(error) from None
+
+    def run(self, item: WorkItem) -> None:
+        """Runs the job of a test, whose connections must stay open."""
+        self._run(*self._find(item), item)
+
+    def _find(self, item: WorkItem) -> tuple[TaskResult, Call]:
+        call = _values.call_of(item.body)
+        if not (task := _registry.find(call.task)):
+            raise UnknownTaskError(call.task)
+        _registry.require_fit(task, call)
+        return self._result_of(task, call, item), call
 
     def report_death(self, item: WorkItem, line: str, raised: BaseException) -> None:
         """Logs a dead job. Also sends `task_finished` if its last attempt could not: it was killed, or never began."""

@@ -8,13 +8,15 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import DEFAULT_DB_ALIAS, connections
 
 from .._outbox.relay import POLL_SECONDS
+from .._tasks._memory_jobs import MemoryJobs
 from .._tasks._task_queues import TaskQueues
 from .._worker._once.known import poll_seconds
 from .._worker._once.schemas import matches
+from . import _memory
 
 _NAMES = (
     *("CONNECT", "CONTEXT", "CLIENT", "KEEP_DONE", "OUTBOX", "OUTBOX_DATABASES", "OUTBOX_POLL"),
-    *("IMPORTS", "PERIODIC", "AROUND_PROCESS", "AROUND_JOB"),
+    *("IMPORTS", "PERIODIC", "AROUND_PROCESS", "AROUND_JOB", "IN_MEMORY"),
 )
 _EXAMPLE_PATHS = {"IMPORTS": "shop.jobs", "AROUND_PROCESS": "shop.hooks.lifespan", "AROUND_JOB": "shop.hooks.trace"}
 
@@ -50,11 +52,26 @@ class Options:
             self.poll = poll_seconds(f"{where}['OUTBOX_POLL']", given.get("OUTBOX_POLL", POLL_SECONDS))
         except ValueError as error:
             raise ImproperlyConfigured(str(error)) from None
+        self._tests_in_memory = given.get("IN_MEMORY", True)
+        if not isinstance(self._tests_in_memory, bool):
+            raise ImproperlyConfigured(f"{where}['IN_MEMORY'] must be True, or False for tests that use the cluster")
         self.keeps_done = bool(given.get("KEEP_DONE"))
         try:
             self.cluster = TaskQueues({**_cluster_of(given), **given.get("CLIENT", {})}, given.get("KEEP_DONE"))
         except (TypeError, ValueError) as error:
             raise ImproperlyConfigured(f"{where} has a wrong CLIENT or KEEP_DONE: {error}") from None
+
+    @property
+    def memory(self) -> MemoryJobs | None:
+        """Stands in for the cluster and the outbox during a test."""
+        return _memory.current(self._tests_in_memory)
+
+    def require_cluster(self) -> None:
+        if self.memory:
+            raise ImproperlyConfigured(
+                "tasks stay in memory during a test, so it has no cluster; run them with ftqueue.testing.in_memory(), or set"
+                f" 'IN_MEMORY': False in {self.where}"
+            )
 
     def names(self, database: str) -> bool:
         """Tells whether this alias gets the backend's rows, and its workers relay them. A row does not name its cluster."""

@@ -1,17 +1,17 @@
-"""Keeps a direct push behind the committed rows of its group or key."""
+"""Keeps a direct push behind the committed rows of its group or key, and finds those of a batch."""
 
 import asyncio
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
+from contextvars import copy_context
 from typing import Any
 
 from django.db import DatabaseError, connections
 
 from .._outbox.drivers import has_code, with_marks
-from .._outbox.earlier import EarlierRows
-from ..commands import Command
+from .._outbox.earlier import EarlierRows, RowsOfBatch
 from . import _once, _outbox
 from ._options import Options
 
@@ -19,8 +19,8 @@ _WAIT_SECONDS = 1.0
 _FIRST_PAUSE_SECONDS, _LONGEST_PAUSE_SECONDS = 0.005, 0.05
 
 
-def wait_or_add_row(backend: Options, earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
-    """Returns None when the earlier rows have left. If they stay, it commits the row behind them, and returns that alias.
+def wait_or_add_rows(backend: Options, earlier: EarlierRows, insert: Callable[[Any], None]) -> str | None:
+    """Returns None when the earlier rows have left. If they stay, `insert` adds rows behind them, and this returns that alias.
 
     Is called outside transactions. Of the aliases that only a pattern names, it asks those to which this thread is connected.
     Raises the errors of the databases.
@@ -32,29 +32,44 @@ def wait_or_add_row(backend: Options, earlier: EarlierRows, row: Callable[[], Co
     else:
         # Django forbids statements on the thread of an event loop.
         with ThreadPoolExecutor(1, "ftqueue-order") as thread:
-            return thread.submit(_on_own_thread, backend, earlier, row).result()
+            return thread.submit(copy_context().run, _on_own_thread, backend, earlier, insert).result()
+    return _follow(_asked(backend), earlier, insert)
+
+
+def with_rows_of_batch(backend: Options, name: str, other_than: str = "") -> list[str]:
+    """Returns the aliases whose outboxes have rows of this batch. Asks those that `wait_or_add_rows` does."""
+    found = []
+    for alias in _asked(backend):
+        if alias != other_than and _outbox.is_supported(connections[alias]):
+            with with_autocommit(alias) as connection:
+                if _last_id(connection, RowsOfBatch(name), None) is not None:
+                    found.append(alias)
+    return found
+
+
+def _asked(backend: Options) -> list[str]:
     in_use = {each.alias for each in connections.all(initialized_only=True) if each.connection}
-    return _follow([each for each in backend.databases if each in in_use or backend.lists(each)], earlier, row)
+    return [each for each in backend.databases if each in in_use or backend.lists(each)]
 
 
-def _on_own_thread(backend: Options, earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
+def _on_own_thread(backend: Options, earlier: EarlierRows, insert: Callable[[Any], None]) -> str | None:
     try:
-        return _follow(backend.databases, earlier, row)
+        return _follow(backend.databases, earlier, insert)
     finally:
         connections.close_all()
 
 
-def _follow(aliases: list[str], earlier: EarlierRows, row: Callable[[], Command[Any]]) -> str | None:
+def _follow(aliases: list[str], earlier: EarlierRows, insert: Callable[[Any], None]) -> str | None:
     deadline = None
     for alias in aliases:
         if not _outbox.is_supported(connections[alias]):
             continue
-        with _with_autocommit(alias) as connection:
+        with with_autocommit(alias) as connection:
             last, pause = _last_id(connection, earlier, None), _FIRST_PAUSE_SECONDS
             while last is not None:
                 deadline = deadline or time.monotonic() + _WAIT_SECONDS
                 if time.monotonic() >= deadline:
-                    _outbox.insert(connection, row())
+                    insert(connection)
                     return alias
                 _once.wake_relay(alias)
                 time.sleep(pause)
@@ -63,7 +78,7 @@ def _follow(aliases: list[str], earlier: EarlierRows, row: Callable[[], Command[
 
 
 @contextmanager
-def _with_autocommit(alias: str) -> Iterator[Any]:
+def with_autocommit(alias: str) -> Iterator[Any]:
     """Without autocommit, a statement would begin a transaction that the application does not know."""
     connection = connections[alias]
     if connection.autocommit if connection.connection else connection.settings_dict["AUTOCOMMIT"]:
@@ -74,7 +89,7 @@ def _with_autocommit(alias: str) -> Iterator[Any]:
         yield own
 
 
-def _last_id(connection: Any, earlier: EarlierRows, up_to: int | None, is_readable: bool = True) -> int | None:
+def _last_id(connection: Any, earlier: EarlierRows | RowsOfBatch, up_to: int | None, is_readable: bool = True) -> int | None:
     try:
         with connection.cursor() as cursor:
             if not (outbox := _outbox.located(connection, cursor)):

@@ -1,7 +1,7 @@
 """Turns the properties of a task into the options of a push."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, fields, replace
+from dataclasses import dataclass, fields
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
@@ -9,6 +9,7 @@ from django.tasks import Task
 from django.tasks.exceptions import InvalidTask
 
 from .._wire import _task_bodies
+from ..commands import Duration, Until
 
 _LATEST = timedelta(days=366)
 
@@ -20,6 +21,10 @@ class _TaskWithOptions(Task):
     #: Pairs, so that the task stays hashable.
     attributes: tuple[tuple[str, str], ...] = ()
     remember: bool = False
+    ttl: Duration | None = None
+    replace: bool | None = None
+    batch: str | None = None
+    until: Until | None = None
 
 
 def using(
@@ -29,17 +34,27 @@ def using(
     unique: str | None = None,
     attributes: Mapping[str, str] | None = None,
     remember: bool | None = None,
+    ttl: Duration | None = None,
+    replace: bool | None = None,
+    batch: str | None = None,
+    until: Until | None = None,
 ) -> Task:
     """Returns a copy of the task with these options of `Client.push`, which `Task.using` lacks. Other backends ignore them.
 
     `remember=True` states that each run of the calling job makes the same calls, so that a retry skips an equal one.
     """
-    if not isinstance(task, _TaskWithOptions):
-        task = _TaskWithOptions(**{field.name: getattr(task, field.name) for field in fields(Task)})
-    if attributes is not None:
-        task = replace(task, attributes=tuple(attributes.items()))
-    given = {"group": group, "unique": unique, "remember": remember}
-    return replace(task, **{name: value for name, value in given.items() if value is not None})
+    given: dict[str, Any] = {
+        "group": group,
+        "unique": unique,
+        "remember": remember,
+        "ttl": ttl,
+        "replace": replace,
+        "batch": batch,
+        "until": until,
+    }
+    given["attributes"] = None if attributes is None else tuple(attributes.items())
+    former = {field.name: getattr(task, field.name) for field in fields(task if isinstance(task, _TaskWithOptions) else Task)}
+    return _TaskWithOptions(**former | {name: value for name, value in given.items() if value is not None})
 
 
 def is_remembered(task: Task) -> bool:
@@ -57,8 +72,9 @@ def push_options(task: Task, run_after: datetime | None) -> dict[str, Any]:
     if isinstance(task, _TaskWithOptions):
         if task.attributes:
             options["attributes"] = dict(task.attributes)
-        if task.group is not None:
-            options["group"] = task.group
+        options |= {
+            name: value for name in ("group", "ttl", "replace", "batch", "until") if (value := getattr(task, name)) is not None
+        }
         if task.unique is not None:
             options["unique"] = _task_bodies.unique_key(task.module_path, task.unique)
     return options

@@ -54,6 +54,7 @@ class Command(BaseCommand):
         backend = task_backends[alias] if alias in task_backends.settings else None
         if not isinstance(backend, Backend):
             raise CommandError(f"TASKS[{alias!r}] is not an FTQueue backend; set its BACKEND to 'ftqueue.django.Backend'")
+        backend.settings.require_cluster()
         _discover(backend)
         hooks, periodic = _declarations.hooks(backend.settings), _declarations.periodic(backend.settings, backend.queues)
         listed = task_backends.settings[alias].get("QUEUES", [DEFAULT_TASK_QUEUE_NAME])

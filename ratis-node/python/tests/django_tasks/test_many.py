@@ -1,0 +1,97 @@
+"""Batches, many tasks at once and the further options of a push, on a real node. DjangoIT starts it and the databases."""
+
+from contextlib import nullcontext, suppress
+
+from django.db import connections, transaction
+from django.tasks import task
+
+from ftqueue.django import after_batch, enqueue_many, once, using
+from tests import eventually
+from tests.django_tasks import test_backend
+from tests.django_tasks.test_backend import WithQueues, sql, work
+
+setUpModule = test_backend.setUpModule
+
+ran = []
+
+
+@task(backend="plain")
+def note(value):
+    ran.append(value)
+
+
+@task(backend="plain")
+def fans_out(name):
+    once("fill", lambda: fill(name))
+
+
+def fill(name, backend="plain", members=nullcontext):
+    with after_batch(note.using(backend=backend), name, "last") as batch, members():
+        enqueue_many(using(note, batch=batch).using(backend=backend), [[1], [2], [3]])
+
+
+def row_count():
+    return sum(sql("SELECT count(*) FROM ftq_outbox", alias)[0][0] for alias in connections)
+
+
+class ManyTest(WithQueues):
+    def setUp(self):
+        super().setUp()
+        self.client.create("default")
+        ran.clear()
+
+    def assert_follows_its_members(self):
+        eventually(lambda: work("--backend", "plain", "--until-empty") or "last" in ran)
+        self.assertEqual((sorted(ran[:-1]), ran[-1]), ([1, 2, 3], "last"))
+        ran.clear()
+
+    def test_a_batch_is_filled_in_each_place(self):
+        places = {"outside": lambda: fill("outside"), "once": lambda: fans_out.enqueue("once")}
+        places["always rows"] = lambda: fill("always rows", "postgresql")
+        places["no rows"] = transaction.atomic(lambda: fill("no rows", "default"))
+        for alias in connections:
+            places[f"in {alias}"] = transaction.atomic(alias)(lambda alias=alias: fill(f"in {alias}"))
+            places[f"members in {alias}"] = lambda alias=alias: fill(f"of {alias}", members=lambda: transaction.atomic(alias))
+        for name, place in places.items():
+            with self.subTest(name):
+                place()
+                self.assert_follows_its_members()
+
+    def test_a_rollback_drops_the_whole_batch(self):
+        with suppress(KeyError), transaction.atomic():
+            fill("rolled back")
+            raise KeyError
+        self.assertEqual((row_count(), self.client.size("default")), (0, 0))
+
+    def test_a_batch_with_rows_in_two_databases_is_not_closed(self):
+        with self.assertRaisesRegex(RuntimeError, "one database"), transaction.atomic("sqlite"):
+            fill("two databases", members=transaction.atomic)
+
+    def test_many_calls_are_few_pushes_with_their_own_ids(self):
+        results = enqueue_many(note, [["x" * 400_000], {"value": "y" * 400_000}, ["z" * 400_000], [4]])
+        jobs = [self.client.status("default", each.id) for each in results]
+        self.assertEqual([job.body.count(b"y") > 100 for job in jobs], [False, True, False, False])
+        with transaction.atomic():
+            self.assertEqual(len({each.id for each in enqueue_many(note, ([n] for n in range(10_001)))}), 10_001)
+        self.assertEqual(row_count(), 2)
+
+    def test_a_wrong_call_stores_none(self):
+        self.assertRaisesRegex(TypeError, "too many", enqueue_many, note, [[1], [1, 2]])
+        self.assertRaisesRegex(TypeError, "a tuple of arguments", enqueue_many, note, ["text"])
+        self.assertRaisesRegex(ValueError, "share one unique key", enqueue_many, using(note, unique="k"), [[1], [2]])
+        self.assertEqual((enqueue_many(note, []), self.client.size("default")), ([], 0))
+
+    def test_the_options_reach_the_cluster_directly_and_as_rows(self):
+        for place in (nullcontext, transaction.atomic):
+            with self.subTest(place.__name__):
+                first = using(note, unique=place.__name__, until="done").enqueue("first")
+                (running,) = self.client.take("default", lease=60)
+                with place():
+                    using(note, unique=place.__name__, until="done").enqueue("duplicate")
+                    for value in ("old", "new"):
+                        using(note, unique="r", replace=True, ttl=3600).enqueue(value)
+                eventually(lambda: work("--queue", "urgent", "--until-empty") or not row_count())
+                (job,) = (each for each in self.client.items("default") if each.id != first.id)
+                self.assertTrue(b"new" in job.body and job.expires_at)
+                self.client.ack(running)
+                self.client.purge("default")
