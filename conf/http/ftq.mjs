@@ -6,7 +6,8 @@ import { inspect } from "node:util";
 
 /**
  * @typedef {({item: string} | {itemBase64: string}) & {group?: string, attributes?: Record<string, string>,
- *   delay?: string, dueAt?: string, ttl?: string, unique?: string}} NewJob
+ *   delay?: string, dueAt?: string, ttl?: string, unique?: string, until?: "started" | "done", replace?: boolean,
+ *   batch?: string}} NewJob
  * @typedef {NewJob & {queue: string}} Push
  * @typedef {{id: string, queue: string, item?: string, itemBase64?: string, delivery: number, idempotencyKey: string,
  *   group: string | null, attributes: Record<string, string>, checkpoints: Record<string, unknown>, deadline: string}} Job
@@ -14,10 +15,22 @@ import { inspect } from "node:util";
  *   | {outcome: "continue", checkpoints: Record<string, unknown>, progress?: {done: number, total?: number, text?: string}, push?: Push[]}
  *   | {outcome: "retry", reason: string, after?: string}
  *   | {outcome: "reject", reason: string}} Outcome
+ * @typedef {{label: string, size: number, leased: number, delayed: number, dead: number, acknowledged: number, failed: number,
+ *   paused: boolean, oldestReadyMillis: number}} Queue `size` counts the ready jobs
+ * @typedef {{id: string, item: string | {base64: string}, state: string, deliveries: number, result: string | {base64: string} | null,
+ *   failure: {reason: string} | null}} StoredJob
+ * @typedef {{name: string, state: "open" | "closed" | "blocked" | "finished", pending: number, done: number, failed: number}} Batch
  */
 
 const RETRY_MILLIS = 30_000;
-const RETRYABLE = [408, 429, 502, 503, 504];
+const NOT_EXECUTED = [408, 429, 503];
+const UNKNOWN = [undefined, 502, 504];
+
+/**
+ * In a test, the requests so far. Without FTQ_API, a test of Node, Jest or Vitest reaches no cluster.
+ * @type {{method: string, path: string, body: unknown}[]}
+ */
+export const sent = [];
 
 /**
  * Returns whether a request comes from the worker. Without FTQ_URL_SECRET, none does.
@@ -59,19 +72,93 @@ function describe(error) {
  * @returns {Promise<string[]>}
  */
 export async function push(queue, jobs, key = randomUUID()) {
-  const { FTQ_API = "http://127.0.0.1:9324", FTQ_ACCESS_KEY } = process.env;
-  const url = new URL(`/v1/queues/${encodeURIComponent(queue)}/jobs`, FTQ_API);
-  const headers = new Headers({ "Content-Type": "application/json", "Idempotency-Key": encodeURI(key) });
+  const inTest = { ids: [jobs].flat().map(() => randomUUID()) };
+  return (await request("POST", `${pathOf(queue)}/jobs`, { body: jobs, key, inTest })).ids;
+}
+
+/**
+ * Returns the counts of a queue.
+ * @type {(queue: string) => Promise<Queue>}
+ */
+export const counts = (queue) => request("GET", pathOf(queue));
+
+/**
+ * Creates a queue if it is missing, and sets what is named, such as `{maxLeased: 4, keepDone: "1h"}`.
+ * @type {(queue: string, settings?: Record<string, string | number | boolean>) => Promise<Queue>}
+ */
+export const declare = (queue, settings = {}) => request("PUT", pathOf(queue), { body: settings });
+
+/** @type {(queue: string) => Promise<{changed: boolean}>} */
+export const pause = (queue) => request("POST", `${pathOf(queue)}/pause`);
+
+/** @type {(queue: string) => Promise<{changed: boolean}>} */
+export const resume = (queue) => request("POST", `${pathOf(queue)}/resume`);
+
+/** @type {(queue: string) => Promise<{purged: number}>} */
+export const purge = (queue) => request("POST", `${pathOf(queue)}/purge`, { once: true });
+
+/** @type {(queue: string, id: string) => Promise<{retried: number}>} */
+export const retry = (queue, id) => request("POST", `${pathOf(queue)}/jobs/${encodeURIComponent(id)}/retry`, { once: true });
+
+/**
+ * Yields the jobs in one state, page by page.
+ * @param {string} queue
+ * @param {"ready" | "leased" | "delayed" | "retrying" | "dead" | "done" | "cancelled"} state
+ * @returns {AsyncGenerator<StoredJob>}
+ */
+export async function* jobs(queue, state) {
+  /** @type {{items: StoredJob[], next: string | null} | undefined} */
+  let page;
+  do {
+    page = await request("GET", `${pathOf(queue)}/jobs?state=${state}${page ? `&from=${page.next}` : ""}`);
+    yield* page?.items ?? [];
+  } while (page?.next);
+}
+
+/**
+ * Pushes the follow-up once, when the jobs that `fill` has pushed with this `batch` are done. If `fill` throws, the batch stays open.
+ * @param {string} name
+ * @param {Push} followUp
+ * @param {(batch: string) => Promise<unknown>} fill
+ */
+export async function afterBatch(name, followUp, fill) {
+  await request("PUT", pathOf(name, "batches"), { body: { followUp } });
+  await fill(name);
+  await request("POST", `${pathOf(name, "batches")}/close`);
+}
+
+/** @type {(name: string) => Promise<Batch>} */
+export const batch = (name) => request("GET", pathOf(name, "batches"));
+
+/** @type {(name: string, kind?: string) => string} */
+const pathOf = (name, kind = "queues") => `/v1/${kind}/${encodeURIComponent(name)}`;
+
+/**
+ * Returns the JSON of the answer, and retries for 30 seconds. A request with `once` is not repeated after an unknown outcome.
+ * @param {string} method
+ * @param {string} path
+ * @param {{body?: unknown, key?: string, once?: boolean, inTest?: object}} options
+ */
+async function request(method, path, { body, key, once = false, inTest = {} } = {}) {
+  const { FTQ_API, FTQ_ACCESS_KEY, NODE_ENV, NODE_TEST_CONTEXT } = process.env;
+  if (!FTQ_API && (NODE_TEST_CONTEXT || NODE_ENV === "test")) {
+    if (method === "GET") throw new Error(`a test has no cluster to answer GET ${path}; mock this call, or set FTQ_API`);
+    sent.push({ method, path, body });
+    return inTest;
+  }
+  const url = new URL(path, FTQ_API || "http://127.0.0.1:9324");
+  const headers = new Headers({ "Content-Type": "application/json" });
+  if (key !== undefined) headers.set("Idempotency-Key", encodeURI(key));
   if (FTQ_ACCESS_KEY) headers.set("Authorization", `Bearer ${FTQ_ACCESS_KEY}`);
-  const body = JSON.stringify(jobs);
+  const json = JSON.stringify(body);
   const end = Date.now() + RETRY_MILLIS;
-  for (let pause = 100; ; pause = Math.min(2 * pause, 2_000)) {
-    const { status, text } = await fetch(url, { method: "POST", headers, body, signal: AbortSignal.timeout(10_000) })
+  for (let millis = 100; ; millis = Math.min(2 * millis, 2_000)) {
+    const { status, text } = await fetch(url, { method, headers, body: json, signal: AbortSignal.timeout(10_000) })
       .then(async (response) => ({ status: response.status, text: await response.text() }))
       .catch((error) => ({ status: undefined, text: String(error.cause ?? error) }));
-    if (status === 201) return JSON.parse(text).ids;
-    const retryable = status === undefined || RETRYABLE.includes(status);
-    if (retryable) await sleep(pause * (0.5 + Math.random()));
-    if (!retryable || Date.now() > end) throw new Error(`the push to '${queue}' got ${status ?? "no answer"}: ${text}`);
+    if (status === 200 || status === 201) return JSON.parse(text);
+    const retryable = NOT_EXECUTED.includes(status ?? 0) || (!once && UNKNOWN.includes(status));
+    if (retryable) await sleep(millis * (0.5 + Math.random()));
+    if (!retryable || Date.now() > end) throw new Error(`${method} ${path} got ${status ?? "no answer"}: ${text}`);
   }
 }

@@ -15,7 +15,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
-@SpringBootTest(properties = "ftqueue.in-memory=true")
+@SpringBootTest
 @Import(ShopTest.Importer.class)
 class ShopTest {
     @Test

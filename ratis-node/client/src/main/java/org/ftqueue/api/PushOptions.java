@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param unique      if set, nothing is stored while an item with this key waits in the queue for its first delivery
  * @param replace     whether that item gets the body and the attributes of this push; it keeps its time, its place and its group
  * @param batch       of which the items are members
+ * @param untilDone   whether the unique key lasts through runs and retries, until the item leaves its queue. From level 10 on
  */
 public record PushOptions(
         long delayMillis,
@@ -29,7 +30,8 @@ public record PushOptions(
         Optional<Label> group,
         Optional<Label> unique,
         boolean replace,
-        Optional<Label> batch) {
+        Optional<Label> batch,
+        boolean untilDone) {
     /** Longest delay of an item, and longest memory of a key. */
     public static final long MAX_MILLIS = 366L * 24 * 60 * 60 * 1000;
 
@@ -53,6 +55,12 @@ public record PushOptions(
         Objects.requireNonNull(batch, "batch");
         if (unique.isEmpty() && replace) {
             throw new IllegalArgumentException("only a push with a unique key can replace an item; give the key");
+        }
+        if (untilDone && (unique.isEmpty() || replace)) {
+            throw new IllegalArgumentException(
+                    replace
+                            ? "a job that has begun cannot be replaced; give either replace or until done"
+                            : "only a unique key can last until done; give the key");
         }
         if (dueAt.isPresent()) {
             if (delayMillis > 0) {
@@ -78,16 +86,28 @@ public record PushOptions(
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     public PushOptions delayedBy(long millis) {
-        return new PushOptions(millis, key, keyMillis, attributes, dueAt, ttlMillis, group, unique, replace, batch);
+        return new PushOptions(
+                millis, key, keyMillis, attributes, dueAt, ttlMillis, group, unique, replace, batch, untilDone);
     }
 
     public PushOptions onceFor(Label newKey, long millis) {
         return new PushOptions(
-                delayMillis, Optional.of(newKey), millis, attributes, dueAt, ttlMillis, group, unique, replace, batch);
+                delayMillis,
+                Optional.of(newKey),
+                millis,
+                attributes,
+                dueAt,
+                ttlMillis,
+                group,
+                unique,
+                replace,
+                batch,
+                untilDone);
     }
 
     /** Returns these options with one more attribute for each item. */
@@ -97,48 +117,126 @@ public record PushOptions(
 
     /** Returns these options with exactly these attributes for each item. */
     public PushOptions withAttributes(Attributes all) {
-        return new PushOptions(delayMillis, key, keyMillis, all, dueAt, ttlMillis, group, unique, replace, batch);
+        return new PushOptions(
+                delayMillis, key, keyMillis, all, dueAt, ttlMillis, group, unique, replace, batch, untilDone);
     }
 
     /** Returns these options for items that are ready from this time of day on; at once if it has passed. */
     public PushOptions at(Instant time) {
         return new PushOptions(
-                delayMillis, key, keyMillis, attributes, Optional.of(time), ttlMillis, group, unique, replace, batch);
+                delayMillis,
+                key,
+                keyMillis,
+                attributes,
+                Optional.of(time),
+                ttlMillis,
+                group,
+                unique,
+                replace,
+                batch,
+                untilDone);
     }
 
     /** Returns these options with a time to live. */
     public PushOptions expiringAfter(long millis) {
-        return new PushOptions(delayMillis, key, keyMillis, attributes, dueAt, millis, group, unique, replace, batch);
+        return new PushOptions(
+                delayMillis, key, keyMillis, attributes, dueAt, millis, group, unique, replace, batch, untilDone);
     }
 
     /** Returns these options for items of a group. */
     public PushOptions inGroup(Label name) {
         return new PushOptions(
-                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, Optional.of(name), unique, replace, batch);
+                delayMillis,
+                key,
+                keyMillis,
+                attributes,
+                dueAt,
+                ttlMillis,
+                Optional.of(name),
+                unique,
+                replace,
+                batch,
+                untilDone);
     }
 
     /** Returns these options for one item that is not stored while another with this key waits for its first attempt. */
     public PushOptions uniqueBy(Label name) {
         return new PushOptions(
-                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, Optional.of(name), replace, batch);
+                delayMillis,
+                key,
+                keyMillis,
+                attributes,
+                dueAt,
+                ttlMillis,
+                group,
+                Optional.of(name),
+                replace,
+                batch,
+                untilDone);
+    }
+
+    /** As {@link #uniqueBy}, but the key lasts through runs and retries, until the item leaves its queue. */
+    public PushOptions uniqueUntilDone(Label name) {
+        return new PushOptions(
+                delayMillis,
+                key,
+                keyMillis,
+                attributes,
+                dueAt,
+                ttlMillis,
+                group,
+                Optional.of(name),
+                replace,
+                batch,
+                true);
     }
 
     /** As {@link #uniqueBy}, but the waiting item gets the new body and attributes. With a delay, this is a debounce. */
     public PushOptions replacing(Label name) {
         return new PushOptions(
-                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, Optional.of(name), true, batch);
+                delayMillis,
+                key,
+                keyMillis,
+                attributes,
+                dueAt,
+                ttlMillis,
+                group,
+                Optional.of(name),
+                true,
+                batch,
+                untilDone);
     }
 
     /** Returns these options for members of a batch. */
     public PushOptions inBatch(Label name) {
         return new PushOptions(
-                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, unique, replace, Optional.of(name));
+                delayMillis,
+                key,
+                keyMillis,
+                attributes,
+                dueAt,
+                ttlMillis,
+                group,
+                unique,
+                replace,
+                Optional.of(name),
+                untilDone);
     }
 
     /** Returns these options for items that are members of no batch. */
     public PushOptions withoutBatch() {
         return new PushOptions(
-                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, unique, replace, Optional.empty());
+                delayMillis,
+                key,
+                keyMillis,
+                attributes,
+                dueAt,
+                ttlMillis,
+                group,
+                unique,
+                replace,
+                Optional.empty(),
+                untilDone);
     }
 
     /** Returns whether a cluster needs level 3 or more for them. */

@@ -36,7 +36,7 @@ public sealed interface QueueCommand {
     /** Most items of a queue that are leased, most that are delayed, and most that have a time to live. */
     int MAX_UNREADY = 1_000_000;
 
-    /** Most keys of pushes that a queue remembers, and most items with a unique key that wait in it. */
+    /** Most keys of pushes that a queue remembers, and most unique keys that its items hold. */
     int MAX_PUSH_KEYS = 1_000_000;
 
     /** What {@link Push} answers if an item with its key was stored before. */

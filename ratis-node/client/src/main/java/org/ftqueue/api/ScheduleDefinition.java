@@ -50,7 +50,16 @@ public record ScheduleDefinition(String name, Timetable timetable, Label queue, 
 
     /** Returns it with the unique key {@code schedule:NAME}: a run is skipped while the previous one waits for its first attempt. */
     public ScheduleDefinition unique() {
-        return new ScheduleDefinition(name, timetable, queue, item, options.uniqueBy(Label.of("schedule:" + name)));
+        return new ScheduleDefinition(name, timetable, queue, item, options.uniqueBy(ownKey()));
+    }
+
+    /** As {@link #unique}, but a run is skipped until the previous one has left its queue. */
+    public ScheduleDefinition uniqueUntilDone() {
+        return new ScheduleDefinition(name, timetable, queue, item, options.uniqueUntilDone(ownKey()));
+    }
+
+    private Label ownKey() {
+        return Label.of("schedule:" + name);
     }
 
     /** Returns the push of one run: the item with its options, and with the attributes that name the schedule and this due time. */

@@ -362,6 +362,11 @@ public final class SqsCommands {
         /** Most jobs in one command. */
         public static final int MAX_JOBS = QueueCommand.Transaction.MAX_OPERATIONS;
 
+        /** Replicas remember rejections with this text. From level 10 on, a job may have a batch.
+         * @hidden
+         */
+        public static final String RULE = "each job is one item for the command's queue, without a key or a batch";
+
         public PushJobs {
             jobs = List.copyOf(jobs);
             requireText("a token", token, 0, 63);
@@ -370,10 +375,8 @@ public final class SqsCommands {
             for (QueueCommand.Push job : jobs) {
                 if (job.items().size() != 1
                         || !job.queue().equals(QueueRef.of(queue))
-                        || job.options().key().isPresent()
-                        || job.options().batch().isPresent()) {
-                    throw new IllegalArgumentException(
-                            "each job is one item for the command's queue, without a key or a batch");
+                        || job.options().key().isPresent()) {
+                    throw new IllegalArgumentException(RULE);
                 }
             }
         }

@@ -320,6 +320,16 @@ public final class FtqClient implements AutoCloseable {
         return call(ManagementOps.DESTROY, new QueueCommand.Destroy(queue, onlyIfEmpty));
     }
 
+    /** Pushes one job with this text as UTF-8. The queue must exist. */
+    public CompletableFuture<Pushed> push(String queue, String text) {
+        return push(queue, text, PushOptions.NONE);
+    }
+
+    /** Pushes one job with this text as UTF-8, and these options. The queue must exist. */
+    public CompletableFuture<Pushed> push(String queue, String text, PushOptions options) {
+        return pushForIds(QueueRef.of(Label.of(queue)), List.of(Item.of(text)), options);
+    }
+
     /** Adds all items at the tail, or none; how many the queue holds now. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items) {
         return call(PushOps.PUSH, new QueueCommand.Push(queue, items));

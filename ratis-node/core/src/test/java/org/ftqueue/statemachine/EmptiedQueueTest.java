@@ -41,7 +41,7 @@ class EmptiedQueueTest {
                 .read(
                         Chunks.NONE,
                         job -> jobs.add(Item.text(job.item().body()) + " "
-                                + job.uniqueKey().map(Label::toString).orElse("-") + " " + job.delivered()));
+                                + job.unique().unique().map(Label::toString).orElse("-") + " " + job.delivered()));
 
         assertThat(jobs).containsExactly("taken - true", "behind b true", "delayed c false", "plain - false");
     }

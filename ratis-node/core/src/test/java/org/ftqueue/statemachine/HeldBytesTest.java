@@ -208,6 +208,13 @@ class HeldBytesTest {
                             MANY,
                             i -> test.apply(new Push(
                                     JOBS, items(1, 1), PushOptions.NONE.uniqueBy(Label.of(name(i, length)))))));
+            all.put(
+                    "keys of begun jobs of " + length,
+                    test -> times(MANY, i -> {
+                        test.apply(new Push(
+                                JOBS, items(1, 1), PushOptions.NONE.uniqueUntilDone(Label.of(name(i, length)))));
+                        test.apply(new QueueCommand.Take(List.of(JOBS), 1, 60_000));
+                    }));
             for (boolean finished : List.of(false, true)) {
                 all.put(
                         (finished ? "finished" : "open") + " batches named by " + length,

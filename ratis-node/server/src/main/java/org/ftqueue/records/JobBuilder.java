@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.Attributes;
@@ -16,6 +17,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.internal.env.Clock;
 import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.wire.queue.PushTable;
 import org.ftqueue.text.Excerpts;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,8 @@ public final class JobBuilder {
     private Optional<Label> unique = Optional.empty();
     private Optional<Instant> dueAt = Optional.empty();
     private Attributes attributes = Attributes.NONE;
+    private boolean untilDone;
+    private boolean replace;
     private long delayMillis;
     private long ttlMillis;
     private final JobPast past = new JobPast();
@@ -58,6 +62,8 @@ public final class JobBuilder {
                 case ITEM_BASE64 -> setBody(base64(text));
                 case GROUP -> group = Optional.of(key(text));
                 case UNIQUE -> unique = Optional.of(key(text));
+                case UNTIL -> untilDone = PushTable.isUntilDone(text);
+                case REPLACE -> replace = isTrue(text);
                 case ATTRIBUTES -> attributes = JsonValues.attributes(text);
                 case DUE_AT -> dueAt = time(text);
                 case DELAY -> delayMillis = delayMillis(text);
@@ -135,8 +141,9 @@ public final class JobBuilder {
                         ttlMillis,
                         group,
                         unique,
-                        false,
-                        Optional.empty()),
+                        replace,
+                        Optional.empty(),
+                        untilDone),
                 past);
     }
 
@@ -179,7 +186,15 @@ public final class JobBuilder {
         }
     }
 
-    private static Label key(String text) {
+    private static boolean isTrue(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "1" -> true;
+            case "false", "0" -> false;
+            default -> throw new IllegalArgumentException("write true or false, not " + Excerpts.quote(text));
+        };
+    }
+
+    static Label key(String text) {
         byte[] bytes = Item.of(whole(text));
         if (bytes.length > Label.MAX_BYTES) {
             throw new IllegalArgumentException(

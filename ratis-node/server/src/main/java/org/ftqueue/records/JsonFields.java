@@ -26,7 +26,7 @@ public final class JsonFields {
             throws IOException {
         JsonToken type = json.currentToken();
         boolean option = field != RecordField.ITEM;
-        if (type == JsonToken.VALUE_STRING) {
+        if (type == JsonToken.VALUE_STRING || (type.isBoolean() && field == RecordField.REPLACE)) {
             job.set(field, json.getText());
         } else if (type.isNumeric()) {
             readNumber(json, field, job, warnings);
@@ -49,6 +49,8 @@ public final class JsonFields {
         if (!zero
                 || (field != RecordField.DUE_AT
                         && field != RecordField.ATTRIBUTES
+                        && field != RecordField.UNTIL
+                        && field != RecordField.BATCH
                         && field != RecordField.ITEM_BASE64)) {
             job.set(field, text);
         }
@@ -58,6 +60,8 @@ public final class JsonFields {
         String form = switch (field) {
             case ITEM -> "write it as a string, for example with JSON.stringify";
             case UNIQUE -> "write the key that duplicates share, such as \"order-42\"";
+            case UNTIL -> "write \"done\"";
+            case REPLACE -> "write true or false";
             case ATTRIBUTES -> JsonValues.ATTRIBUTES;
             case DELAY, TTL -> "write a duration, such as \"30s\"";
             case DUE_AT -> "write a time, such as \"2027-01-04T09:00Z\"";

@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.text.Excerpts;
 
 /**
- * Reads records that programs send. An import ignores names such as {@code id} and {@code batch}, and warns. A program would not see a
- * warning, so they are refused here. Thread-safe.
+ * Reads records that programs send. An import ignores names such as {@code id}, and warns. A program would not see a
+ * warning, so they are refused here. Unlike in an import, {@code batch} makes the job a member. Thread-safe.
  */
 public final class PushRecords {
     private PushRecords() {}
@@ -40,15 +41,28 @@ public final class PushRecords {
         if (withQueue && queue.isEmpty()) {
             throw new IllegalArgumentException("the record has no queue; write it like " + example(true));
         }
-        return new PushRecord(queue, job.body(), job.options());
+        PushOptions options = job.options();
+        return new PushRecord(
+                queue,
+                job.body(),
+                job.past().batch().map(PushRecords::batch).map(options::inBatch).orElse(options));
+    }
+
+    private static Label batch(String name) {
+        try {
+            return JobBuilder.key(name);
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException("batch: " + wrong.getMessage(), wrong);
+        }
     }
 
     private static RecordField field(String name, boolean withQueue) {
         RecordField field = RecordField.find(name);
         if (field == null
                 || field == RecordField.IGNORED
-                || (field.isPast() && !(withQueue && field == RecordField.QUEUE))) {
-            throw new IllegalArgumentException("unknown name " + Excerpts.quote(name) + "; " + RecordField.NAMES);
+                || (field.isPast() && field != RecordField.BATCH && !(withQueue && field == RecordField.QUEUE))) {
+            throw new IllegalArgumentException(
+                    "unknown name " + Excerpts.quote(name) + "; " + RecordField.NAMES + ", and batch");
         }
         return field;
     }

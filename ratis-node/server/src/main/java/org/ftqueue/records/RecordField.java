@@ -16,6 +16,8 @@ public enum RecordField {
     DELAY("delay"),
     TTL("ttl"),
     UNIQUE("unique"),
+    UNTIL("until"),
+    REPLACE("replace"),
     /** In a listing, the {@code dueAt} of a leased item is the end of its lease. */
     STATE("state"),
     CHECKPOINTS("checkpoints"),
@@ -31,7 +33,7 @@ public enum RecordField {
     IGNORED("bytes");
 
     static final String NAMES =
-            "a record has item or itemBase64, and may have group, attributes, dueAt, delay, ttl and unique";
+            "a record has item or itemBase64, and may have group, attributes, dueAt, delay, ttl, unique, until and replace";
 
     private static final Map<String, RecordField> BY_NAME = new HashMap<>();
 

@@ -2,6 +2,7 @@ package org.ftqueue.view;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -59,6 +60,18 @@ public final class QueueView {
                 .include(QueueDetails::settings, settings(level -> level.isAbove(Level.FIFTH)))
                 .field("heldGroups", QueueDetails::heldGroups)
                 .field("diagnosis", queue -> queue.traffic().diagnosis().map(QueueView::diagnosis));
+    }
+
+    /** Returns the names of the fields that a list of queues has, in their order there. */
+    public static List<String> listed() {
+        List<String> names = List.copyOf(create().fields().keySet());
+        List<String> order = new ArrayList<>(List.of(
+                "id", "label", "size", "bytes", "pushed", "popped", "leased", "delayed", "dead", "oldestReadyMillis"));
+        order.addAll(names.subList(names.indexOf("waiting"), names.indexOf("groups")));
+        order.addAll(List.of("cancelled", "maxDeliveries", "deadLetters"));
+        order.addAll(settings(level -> level.isAbove(Level.FIFTH)).fields().keySet());
+        order.add("heldGroups");
+        return order;
     }
 
     /** Returns the waiting consumers and the rates, of one queue or of all. */

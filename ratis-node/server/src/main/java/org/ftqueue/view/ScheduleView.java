@@ -39,7 +39,8 @@ public final class ScheduleView {
                 .field("lastFailure", info -> info.last().map(Run::failure).flatMap(View::unlessEmpty))
                 .field("nextTimes", ScheduleView::next)
                 .include(info -> info.definition().options(), options())
-                .field("paused", ScheduleInfo::paused);
+                .field("paused", ScheduleInfo::paused)
+                .field("untilDone", info -> info.definition().options().untilDone());
     }
 
     private static View<PushOptions> options() {

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.internal.LibraryVersions;
+import org.ftqueue.internal.connection.Dispatcher;
 import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -46,7 +48,9 @@ public final class FtqAutoConfiguration {
         if (properties.inMemory()) {
             throw new IllegalStateException("ftqueue.in-memory needs the test dependency org.ftqueue:ftqueue-test");
         }
-        return FtqClient.connect(properties.clientOptions(System.getenv()));
+        return properties.withoutCluster()
+                ? new FtqClient(Dispatcher.refusing(FtqProperties.NO_CLUSTER))
+                : FtqClient.connect(properties.clientOptions(System.getenv()));
     }
 
     @Bean
@@ -146,7 +150,10 @@ public final class FtqAutoConfiguration {
 
         @Bean
         SmartInitializingSingleton ftqOutboxPurge(InMemoryFtq ftq, Optional<JobOutbox> outbox) {
-            return () -> outbox.ifPresent(rows -> ftq.beforePurge(rows::purge));
+            return () -> outbox.ifPresent(rows -> {
+                ftq.beforePurge(rows::purge);
+                ftq.beforeLook(TestRows::show);
+            });
         }
     }
 

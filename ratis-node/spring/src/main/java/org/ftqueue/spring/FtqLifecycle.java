@@ -26,6 +26,9 @@ final class FtqLifecycle implements SmartLifecycle {
     public void start() {
         Supervisor supervisor = supervisors.get();
         running = supervisor;
+        if (properties.withoutCluster()) {
+            return;
+        }
         if (!properties.inMemory()) {
             supervisor.start(startRelay);
             return;

@@ -12,17 +12,22 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
 
-/** The properties below {@code ftqueue}; {@code spring-configuration-metadata.json} describes each. */
+/** The properties below {@code ftqueue}; {@code spring-configuration-metadata.json} describes each. Only {@link TestContexts} sets {@code withoutCluster}. */
 @ConfigurationProperties("ftqueue")
 record FtqProperties(
         @DefaultValue List<String> connect,
         @Nullable String context,
         @DefaultValue("30s") Duration timeout,
         @DefaultValue("false") boolean inMemory,
+        @DefaultValue("false") boolean withoutCluster,
         @DefaultValue Tls tls,
         @DefaultValue Workers workers,
         @DefaultValue Outbox outbox,
         @DefaultValue Once once) {
+    static final String NO_CLUSTER =
+            "a test reaches no cluster unless ftqueue.connect or ftqueue.context names one; add the"
+                    + " test dependency org.ftqueue:ftqueue-test, which keeps jobs in memory";
+
     record Tls(
             @Nullable String certificate,
             @Nullable String privateKey,

@@ -26,6 +26,16 @@ public record FtqSchedule(String name, Timetable timetable, String queue, Object
                 name, timetable, queue, body, definition(new byte[0]).unique().options());
     }
 
+    /** As {@link #unique}, but a run is skipped until the previous one has ended, also during its retries. */
+    public FtqSchedule uniqueUntilDone() {
+        return new FtqSchedule(
+                name,
+                timetable,
+                queue,
+                body,
+                definition(new byte[0]).uniqueUntilDone().options());
+    }
+
     /** Returns it {@link #unique}, and in a group of its own: a run waits until the previous one has ended. It must have no group. */
     public FtqSchedule withoutOverlap() {
         if (options.group().isPresent()) {

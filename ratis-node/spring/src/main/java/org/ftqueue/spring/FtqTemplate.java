@@ -105,6 +105,7 @@ public class FtqTemplate {
      * @throws IllegalStateException in a transaction that has no outbox, or that may be a reactive one
      */
     public void push(String queue, Object job, PushOptions options) {
+        KeyOfJob.requireOther(queue, options);
         observations.push(queue, options, traced -> {
             Label label = Label.of(queue);
             QueueCommand.Push push = command(label, job, traced);
@@ -151,6 +152,7 @@ public class FtqTemplate {
         } else if (options.key().isPresent()) {
             throw new IllegalArgumentException("a deduplication key remembers no id; use push, or a unique key");
         }
+        KeyOfJob.requireOther(queue, options);
         requireNoTransaction("a push");
         if (outbox != null && !outbox.awaitEarlierRows(Label.of(queue), options)) {
             throw new IllegalStateException(
@@ -426,7 +428,7 @@ public class FtqTemplate {
     }
 
     private QueueCommand.Push command(Label queue, Object job, PushOptions options) {
-        return new QueueCommand.Push(QueueRef.of(queue), List.of(bodies.write(job)), options);
+        return new QueueCommand.Push(QueueRef.of(queue), List.of(bodies.write(job)), KeyOfJob.marked(options));
     }
 
     /** Stores a push now. {@code untraced} has the caller's own options, by which a running job recognises the call. */

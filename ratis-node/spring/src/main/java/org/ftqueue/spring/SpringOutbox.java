@@ -33,12 +33,14 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     private final FtqClient client;
     private final DatabaseRelays relays;
     private final boolean inMemory;
+    private final boolean withoutCluster;
     private final Duration timeout;
 
     SpringOutbox(DataSource database, FtqClient client, FtqProperties properties) {
         this.database = OpenTransactions.target(database);
         this.client = client;
         this.inMemory = properties.inMemory();
+        this.withoutCluster = properties.withoutCluster();
         this.timeout = inMemory ? Duration.ZERO : properties.timeout();
         try {
             this.relays = new DatabaseRelays(this.database, client, properties);
@@ -65,6 +67,9 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
 
     @Override
     public boolean add(QueueCommand command) {
+        if (withoutCluster) {
+            throw new IllegalStateException(FtqProperties.NO_CLUSTER);
+        }
         Optional<ConnectionHolder> bound = OpenTransactions.of(database);
         // A service that a listener has called leaves only the connection behind.
         boolean afterService = bound.isPresent() && !TransactionSynchronizationManager.isSynchronizationActive();
@@ -150,7 +155,10 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
                             connection,
                             "list that database in setTargetDataSources of the routing DataSource, or start an OutboxRelay for it");
         }
-        target.relay().insert(connection, command);
+        long token = target.relay().insert(connection, command);
+        if (inMemory && AfterCommit.inTransaction()) {
+            OpenTransactions.of(database).ifPresent(open -> TestRows.add(open, client, target.relay(), token, command));
+        }
         return target;
     }
 
@@ -253,7 +261,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
         }
     }
 
-    private static DataAccessException translated(SQLException e) {
+    static DataAccessException translated(SQLException e) {
         String task = "cannot use the table ftq_outbox";
         DataAccessException known = new SQLExceptionSubclassTranslator().translate(task, null, e);
         return known == null ? new UncategorizedSQLException(task, null, e) : known;

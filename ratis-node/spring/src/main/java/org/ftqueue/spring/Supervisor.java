@@ -15,6 +15,7 @@ import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.Worker;
+import org.ftqueue.internal.worker.Grants;
 import org.jspecify.annotations.Nullable;
 
 /** From a start of the application until its stop: declares queues and schedules, starts workers, and retries what fails. Thread-safe. */
@@ -115,7 +116,8 @@ final class Supervisor {
     }
 
     private synchronized void failed(Task task, Throwable why) {
-        String reason = String.valueOf(why.getMessage());
+        String reason =
+                String.valueOf((why instanceof RuntimeException refusal ? Grants.ofWorker(refusal) : why).getMessage());
         if (!reason.equals(problems.put(task.subject(), reason)) && stopped.getCount() > 0) {
             LOG.warn(task.subject() + " is not ready, and is tried again every " + RETRY_SECONDS + " s: " + reason);
         }

@@ -44,6 +44,7 @@ public final class InMemoryFtq implements AutoCloseable {
     private final KitThread thread = new KitThread();
     private final ConcurrentLinkedQueue<Runnable> jobs = new ConcurrentLinkedQueue<>();
     private final List<Runnable> purges = new CopyOnWriteArrayList<>();
+    private final List<Runnable> looks = new CopyOnWriteArrayList<>();
     private final MemoryNode node;
     private final SteppedWorkers workers;
 
@@ -127,7 +128,7 @@ public final class InMemoryFtq implements AutoCloseable {
         if (time.isNegative() || time.compareTo(MAX_ADVANCE) > 0) {
             throw new IllegalArgumentException("the clock moves forward by at most ten years at once, not by " + time);
         }
-        thread.awaitIdle();
+        settle();
         CompletableFuture.runAsync(() -> node.advance(time.toMillis()), thread).join();
         thread.awaitIdle();
     }
@@ -191,6 +192,7 @@ public final class InMemoryFtq implements AutoCloseable {
     }
 
     int runDueJobs(int most) {
+        looks.forEach(Runnable::run);
         workers.setPaused(false);
         int calls = run(most);
         workers.setPaused(true);
@@ -264,13 +266,13 @@ public final class InMemoryFtq implements AutoCloseable {
 
     /** Returns the progress of a batch, which must exist. */
     public BatchInfo batch(String name) {
-        thread.awaitIdle();
+        settle();
         return client().batches().show(Label.of(name)).join();
     }
 
     /** Returns the 1,000 largest groups of a fair queue, with the limit that holds each back. */
     public List<GroupInfo> groups(String queue) {
-        thread.awaitIdle();
+        settle();
         return client().groups(QueueRef.of(Label.of(queue)))
                 .largest(QueueCommand.Query.MAX_PAGE)
                 .join()
@@ -278,7 +280,7 @@ public final class InMemoryFtq implements AutoCloseable {
     }
 
     private List<QueuedItem> list(String queue, ItemFilter filter) {
-        thread.awaitIdle();
+        settle();
         List<QueuedItem> items = new ArrayList<>();
         Optional<ItemPage.Cursor> from = Optional.empty();
         do {
@@ -288,6 +290,21 @@ public final class InMemoryFtq implements AutoCloseable {
             from = page.next();
         } while (from.isPresent());
         return items;
+    }
+
+    private void settle() {
+        looks.forEach(Runnable::run);
+        thread.awaitIdle();
+    }
+
+    /**
+     * Runs this action before a test reads or runs jobs, or moves the time. The starter adds the jobs of the test's transaction then.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden.
+    public void beforeLook(Runnable action) {
+        looks.add(action);
     }
 
     /** Makes each {@link #purge} begin with this action. The Spring Boot starter empties its outbox in this way. */

@@ -13,6 +13,7 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.client.RetryLaterException;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.internal.worker.JobRun;
@@ -67,6 +68,26 @@ class RememberedPushesTest {
         });
         assertThat(ftq.texts("next")).hasSize(3);
         assertThat(ids.subList(2, 4)).isEqualTo(ids.subList(0, 2)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aHandlerChoosesTheDelayOfItsRetryAndItsJobForgetsItsCalls() {
+        ftq.create("next");
+        ftq.push("jobs", "a");
+        ftq.client().work("jobs", item -> {
+            push(item, "next", "x");
+            throw new RetryLaterException(Duration.ofHours(2), new IllegalStateException("no stock"));
+        });
+        ftq.runDueJobs();
+        assertThat(ftq.items("jobs").get(0).failure().orElseThrow().reason()).contains("retry after 2h", "no stock");
+
+        ftq.advance(Duration.ofHours(2).minusMillis(1));
+        assertThat(ftq.runDueJobs()).isZero();
+        ftq.advance(Duration.ofMillis(1));
+
+        assertThat(ftq.runDueJobs()).isOne();
+        assertThat(ftq.items("jobs").get(0).deliveries()).isEqualTo(2);
+        assertThat(ftq.texts("next")).hasSize(2);
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.internal.text.Durations;
@@ -27,15 +26,15 @@ public final class ExportLines {
 
     /** Returns one line of UTF-8 for each item. The items must have their whole bodies. */
     public static byte[] of(List<QueuedItem> items) {
-        return of(items, Optional.empty());
+        return of(items, PushOptions.NONE);
     }
 
     /** Returns the line of an item with its unique key, which only the stored state of a node can tell. */
-    public static byte[] of(QueuedItem item, Optional<Label> uniqueKey) {
-        return of(List.of(item), uniqueKey);
+    public static byte[] of(QueuedItem item, PushOptions unique) {
+        return of(List.of(item), unique);
     }
 
-    private static byte[] of(List<QueuedItem> items, Optional<Label> uniqueKey) {
+    private static byte[] of(List<QueuedItem> items, PushOptions unique) {
         StringWriter lines = new StringWriter();
         try (JsonGenerator json = JsonValues.FACTORY.createGenerator(lines)) {
             json.setRootValueSeparator(null);
@@ -43,7 +42,10 @@ public final class ExportLines {
                 json.writeStartObject();
                 json.writeStringField("id", item.id().toString());
                 writeRecord(item, json);
-                write(RecordField.UNIQUE.title(), uniqueKey, json);
+                write(RecordField.UNIQUE.title(), unique.unique(), json);
+                if (unique.untilDone()) {
+                    json.writeStringField(RecordField.UNTIL.title(), "done");
+                }
                 writeForReaders(item, json);
                 json.writeEndObject();
                 json.writeRaw('\n');

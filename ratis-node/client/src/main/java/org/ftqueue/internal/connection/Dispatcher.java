@@ -83,6 +83,7 @@ public final class Dispatcher {
     private boolean ticking;
     private boolean overdue;
     private volatile boolean closed;
+    private volatile Outcome whyClosed = CLOSED;
 
     private record Incoming(Operation operation, boolean numbered) {}
 
@@ -112,6 +113,19 @@ public final class Dispatcher {
                         + NodeAddress.join(options.nodes()));
         thread.execute(route::open);
         keepAliveTimer = thread.schedule(KEEP_ALIVE_MILLIS, this::keepAlive);
+    }
+
+    /** Returns one that connects to nothing, and rejects each request with this hint. */
+    public static Dispatcher refusing(String why) {
+        NodeAddress nowhere = new NodeAddress("nowhere", 1);
+        Dispatcher closed = new Dispatcher(
+                ClientOptions.of(List.of(nowhere)),
+                Clock.system(),
+                ClientThreads.next(),
+                (options, thread, listener) -> new NoRoute(nowhere));
+        closed.whyClosed = Outcome.rejected(Reason.NO_LEADER, why);
+        closed.close();
+        return closed;
     }
 
     /** For use on {@link #thread()} only. */
@@ -272,7 +286,7 @@ public final class Dispatcher {
         while ((next = incoming.poll()) != null) {
             // Commands that were accepted before the close may still need their session.
             if (closed && (next.operation() != opening || !session.hasUnsent())) {
-                next.operation().expiredUnsent(CLOSED);
+                next.operation().expiredUnsent(whyClosed);
             } else if (next.numbered()) {
                 session.add(next.operation());
                 drain.submitted(next.operation().deadlineNanos());

@@ -22,6 +22,7 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.JobInterruptedError;
+import org.ftqueue.client.RetryLaterException;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkerFaultException;
@@ -503,7 +504,8 @@ final class HeldItem {
         String timeout = overdue && !hasOwnTimeout
                 ? "timeout after " + loop.options().limit().toMillis() + " ms: "
                 : "";
-        giveBack(new GiveBack(lease(), how, delayMillis, FailureText.of(timeout, why)), why);
+        boolean forgetsCalls = how == How.RELEASE && why instanceof RetryLaterException;
+        giveBack(new GiveBack(lease(), how, delayMillis, FailureText.of(timeout, why), forgetsCalls), why);
         if (event.blame() == RemoteWork.Blame.JOB) {
             loop.worked();
         }

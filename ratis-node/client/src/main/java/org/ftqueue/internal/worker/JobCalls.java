@@ -117,7 +117,8 @@ final class JobCalls {
                         all.group(),
                         all.unique(),
                         all.replace(),
-                        all.batch()));
+                        all.batch(),
+                        all.untilDone()));
     }
 
     /** Runs an action after which the calls count from 1 again, such as the save of a checkpoint. */

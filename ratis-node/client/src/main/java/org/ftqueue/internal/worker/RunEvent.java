@@ -10,6 +10,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.ftqueue.client.PermanentFailureException;
+import org.ftqueue.client.RetryLaterException;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.internal.worker.RemoteWork.Blame;
 import org.ftqueue.internal.worker.RunRules.Cause;
@@ -53,6 +54,9 @@ record RunEvent(Cause cause, @Nullable Throwable thrown, Blame blame, OptionalLo
             OptionalLong asked =
                     remote.delay.stream().mapToLong(Duration::toMillis).findAny();
             return new RunEvent(remote.blame == Blame.JOB ? ofTheJob : Cause.WORKER_FAULT, thrown, remote.blame, asked);
+        } else if (thrown instanceof RetryLaterException later) {
+            return new RunEvent(
+                    ofTheJob, thrown, Blame.JOB, OptionalLong.of(later.after().toMillis()));
         } else if (hasNobodysFault(thrown, inGroup)) {
             return new RunEvent(Cause.WORKER_FAULT, thrown, Blame.NOBODY, OptionalLong.empty());
         } else if (thrown instanceof WorkerFaultException fault) {

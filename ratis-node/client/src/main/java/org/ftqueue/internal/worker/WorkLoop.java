@@ -226,7 +226,7 @@ public final class WorkLoop {
 
     /** Stops, and ends with the first such reason. */
     void fail(RuntimeException why) {
-        failure = failure.or(() -> Optional.of(why));
+        failure = failure.or(() -> Optional.of(Grants.ofWorker(why)));
         stop();
     }
 

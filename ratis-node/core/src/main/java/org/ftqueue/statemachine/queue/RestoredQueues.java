@@ -85,7 +85,7 @@ public final class RestoredQueues {
     /** Returns the labels of the queues in which jobs wait with unique keys. */
     public List<Label> withUniqueKeys() {
         return queues.freeze().values().stream()
-                .filter(queue -> !queue.ledger().uniqueKeys().keys().isEmpty())
+                .filter(queue -> queue.ledger().uniqueKeys().size() > 0)
                 .map(QueueView::label)
                 .toList();
     }

@@ -298,7 +298,8 @@ public final class FollowingModel {
         return Optional.ofNullable(state.find(QueueRef.of(schedule.queue()))).stream()
                 .flatMap(queue -> queue.items.stream())
                 .filter(item -> item.unique.isPresent()
-                        && item.unique.equals(schedule.options().unique()))
+                        && item.unique.equals(schedule.options().unique())
+                        && (item.delivery == 0 || schedule.options().untilDone()))
                 .findFirst();
     }
 

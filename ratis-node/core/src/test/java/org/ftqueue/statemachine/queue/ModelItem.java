@@ -72,8 +72,11 @@ final class ModelItem {
     /** Whether it became a dead letter at level 4 or above. */
     boolean originIsCounted;
 
-    /** Its unique key, until it is delivered, moves or expires. */
+    /** Its unique key, until it moves or expires, or usually until it is delivered. */
     Optional<Label> unique = Optional.empty();
+
+    /** Whether a delivery leaves it the key. */
+    boolean untilDone;
 
     /** Stays true when the key is freed. */
     boolean pushedWithUniqueKey;
@@ -183,6 +186,7 @@ final class ModelItem {
         copy.origin = origin;
         copy.originIsCounted = originIsCounted;
         copy.unique = unique;
+        copy.untilDone = untilDone;
         copy.pushedWithUniqueKey = pushedWithUniqueKey;
         return copy;
     }

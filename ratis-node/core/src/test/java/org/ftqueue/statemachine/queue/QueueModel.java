@@ -4,6 +4,7 @@ import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -94,6 +95,9 @@ public final class QueueModel {
     /** Likewise the ids of their queues, with their groups. */
     private final Set<Map.Entry<Integer, Optional<Label>>> groupsOfWorker = new HashSet<>();
 
+    /** Likewise the items that it acknowledges. */
+    private final Set<ItemId> endedByWorker = new HashSet<>();
+
     /** An answer: the reply's bytes, or the reason of a refusal. */
     public record Expected(byte[] reply, Reason reason) {
         private static final Expected NOTHING = new Expected(new byte[0], null);
@@ -154,6 +158,7 @@ public final class QueueModel {
                     batchesOfWorker.add(item.batch);
                     groupsOfWorker.add(Map.entry(lease.queueId(), item.group));
                 });
+                held(lease).ifPresent(item -> endedByWorker.add(item.id));
                 held(lease)
                         .filter(item -> state.level.isAtLeast(Level.SIXTH))
                         .map(item -> state.queues.get(lease.queueId()))
@@ -172,6 +177,7 @@ public final class QueueModel {
     void endCommand() {
         batchesOfWorker = null;
         groupsOfWorker.clear();
+        endedByWorker.clear();
         state.floors.clear();
         state.freeGroups();
         state.followConversions();
@@ -357,7 +363,8 @@ public final class QueueModel {
                 .flatMap(key -> queue.items.stream()
                         .filter(item -> item.unique.equals(options.unique()))
                         .filter(item -> item.id.era() == era || !state.level.isAtLeast(Level.SIXTH))
-                        .findFirst());
+                        .filter(item -> item.delivery == 0 || (options.untilDone() && !endedByWorker.contains(item.id)))
+                        .max(Comparator.comparingLong(item -> item.delivery)));
         long dueDay = options.dueAt().map(Instant::toEpochMilli).orElse(0L);
         List<ModelItem> added = new ArrayList<>();
         for (byte[] body : push.items()) {
@@ -380,6 +387,7 @@ public final class QueueModel {
             item.ttlNanos = TimeUnit.MILLISECONDS.toNanos(options.ttlMillis());
             item.group = options.group();
             item.unique = options.unique();
+            item.untilDone = options.untilDone();
             item.pushedWithUniqueKey = item.unique.isPresent();
             item.scheduled = state.level.isAtLeast(Level.NINTH)
                     && item.group.isPresent()
@@ -537,7 +545,7 @@ public final class QueueModel {
 
     TakenItem lease(ModelQueue queue, ModelItem item, String worker, long leaseMillis) {
         item.delivery++;
-        item.unique = Optional.empty();
+        item.unique = item.unique.filter(key -> item.untilDone);
         item.countedDeliveries++;
         item.holder = Optional.of(new Holder("", worker, ModelState.time(state.dayMillis)));
         item.state = ItemState.LEASED;

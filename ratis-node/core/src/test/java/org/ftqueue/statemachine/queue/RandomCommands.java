@@ -278,7 +278,8 @@ public final class RandomCommands {
             return level.isAtLeast(Level.NINTH) && random.nextInt(4) == 0 ? repairs.ifUnchanged() : repairs.command();
         }
         if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
-            QueueCommand command = level.isAtLeast(Level.NINTH) ? jobs.ofLevelNine(jobs.command()) : jobs.command();
+            QueueCommand command =
+                    level.isAtLeast(Level.NINTH) ? jobs.ofLevelNine(jobs.command(level)) : jobs.command(level);
             // Not random, so that opening a batch again gives an equal one.
             return level.isAtLeast(Level.SIXTH)
                             && grouped > 0

@@ -26,6 +26,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
+import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.internal.wire.queue.ItemCodec;
 import org.ftqueue.internal.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class RandomJobs {
     private @Nullable BatchDefinition lastOpened;
     private int opens;
     private int closes;
+    private boolean keysCanLast;
     private QueueRef lastPushedTo = QueueRef.of(1);
     private Label batchOfLastMember = NAMES.get(0);
 
@@ -72,7 +74,8 @@ final class RandomJobs {
         }
     }
 
-    QueueCommand command() {
+    QueueCommand command(Level level) {
+        keysCanLast = level.isAtLeast(Level.TENTH);
         int dice = random.nextInt(100);
         if (removed.isPresent() || dice < 4) {
             return new QueueCommand.OpenBatch(lastOpened != null && dice < 2 ? lastOpened : definition());
@@ -150,22 +153,32 @@ final class RandomJobs {
                 drawn.group(),
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
         ScheduleDefinition schedule = new ScheduleDefinition(
                 "s" + random.nextInt(2), new Timetable.Every(1_000), commands.label(), Item.of(7), options);
-        return new QueueCommand.AddSchedule(random.nextBoolean() ? schedule.unique() : schedule, random.nextBoolean());
+        ScheduleDefinition unique = untilDone() ? schedule.uniqueUntilDone() : schedule.unique();
+        return new QueueCommand.AddSchedule(random.nextBoolean() ? unique : schedule, random.nextBoolean());
     }
 
     private QueueCommand push(Optional<Label> batch) {
         PushOptions options = random.nextBoolean() ? commands.taggedOptions() : PushOptions.NONE;
         List<byte[]> items = commands.items();
         if (batch.isEmpty() || random.nextInt(3) == 0) {
-            options = random.nextBoolean() ? options.uniqueBy(commands.key()) : options.replacing(commands.key());
+            if (untilDone()) {
+                options = options.uniqueUntilDone(commands.key());
+            } else {
+                options = random.nextBoolean() ? options.uniqueBy(commands.key()) : options.replacing(commands.key());
+            }
             items = items.subList(0, 1);
         }
         QueueCommand.Push push = new QueueCommand.Push(
                 commands.queue(), items, batch.map(options::inBatch).orElse(options));
         return random.nextBoolean() ? push : new QueueCommand.PushForIds(push);
+    }
+
+    private boolean untilDone() {
+        return keysCanLast && random.nextBoolean();
     }
 
     private QueueCommand acknowledgement(Lease lease) {

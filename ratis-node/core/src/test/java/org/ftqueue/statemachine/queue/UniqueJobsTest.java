@@ -24,7 +24,9 @@ import org.ftqueue.api.QueueCommand.CloseBatch;
 import org.ftqueue.api.QueueCommand.DeleteItems;
 import org.ftqueue.api.QueueCommand.OpenBatch;
 import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueCommand.Reject;
 import org.ftqueue.api.QueueCommand.Release;
+import org.ftqueue.api.QueueCommand.RetryItems;
 import org.ftqueue.api.QueueCommand.SetOptions;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
@@ -39,11 +41,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A unique key lasts exactly as long as its item waits. The numbers are those of bug reports for other job queues on GitHub. */
+/** A unique key lasts exactly as long as its item waits, or until it is done. The numbers are those of bug reports for other job queues on GitHub. */
 class UniqueJobsTest extends JobScenario {
     private static final PushOptions UNIQUE = NONE.uniqueBy(Label.of("k"));
     private static final PushOptions REPLACE = NONE.replacing(Label.of("k"));
+    private static final PushOptions UNTIL_DONE = NONE.uniqueUntilDone(Label.of("k"));
 
     /** sidekiq 6890 and 5002, sidekiq-unique-jobs 546: a lock stays after its job has gone. */
     @ParameterizedTest
@@ -58,6 +62,89 @@ class UniqueJobsTest extends JobScenario {
         queue.apply(Rig.create("jobs"));
         Push again = new Push(QueueRef.of(Label.of("jobs")), List.of(Item.of("c")), UNIQUE);
         assertThat(QueueReplies.decodeNumber(queue.apply(again))).isOne();
+    }
+
+    @ParameterizedTest
+    @MethodSource("exits")
+    void everyWayOutFreesAKeyThatLastsUntilDone(Exit exit, boolean onDisk) {
+        ItemId id = push("a", exit.options(UNTIL_DONE));
+        queue.apply(new QueueCommand.GiveBack(take(), QueueCommand.GiveBack.How.UNCOUNTED, 0, "", false));
+        if (onDisk) {
+            toDisk();
+        }
+        assertThat(push("b", UNTIL_DONE)).isEqualTo(id);
+        leave(exit, id);
+        queue.apply(Rig.create("jobs"));
+        Push again = new Push(QueueRef.of(Label.of("jobs")), List.of(Item.of("c")), UNTIL_DONE);
+        assertThat(QueueReplies.decodeNumber(queue.apply(again))).isOne();
+    }
+
+    @Test
+    void aJobThatHasBegunSuppressesOnlyPushesUntilDone() {
+        ItemId first = push("a", UNTIL_DONE);
+        queue.restart();
+        assertThat(push("b", UNIQUE)).isEqualTo(first);
+        queue.apply(new Release(take(), HOUR_MILLIS));
+
+        ItemId second = push("c", UNIQUE);
+        queue.restart();
+
+        assertThat(second).isNotEqualTo(first);
+        assertThat(push("d", UNTIL_DONE)).isEqualTo(first);
+        assertThat(push("e", REPLACE)).isEqualTo(second);
+        queue.apply(new Acknowledge(take()));
+        assertThat(push("f", UNTIL_DONE)).isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theKeyIsFreeForThePushesOfTheAcknowledgement(boolean pushFirst) {
+        ItemId first = push("a", UNTIL_DONE);
+        QueueCommand done = new Acknowledge(take());
+        QueueCommand next = pushing("next", UNTIL_DONE);
+
+        queue.apply(new QueueCommand.Transaction(pushFirst ? List.of(next, done) : List.of(done, next)));
+
+        ItemId holder = push("b", UNTIL_DONE);
+        assertThat(holder).isNotEqualTo(first);
+        assertThat(status(holder).body()).isEqualTo(Item.of("next"));
+    }
+
+    @Test
+    void aDeadLetterThatIsRetriedHoldsNoKey() {
+        ItemId dead = push("a", UNTIL_DONE);
+        queue.apply(new Reject(take()));
+        queue.apply(new RetryItems(JOBS, List.of(dead)));
+
+        assertThat(push("b", UNTIL_DONE)).isNotEqualTo(dead);
+    }
+
+    @Test
+    void aScheduleUntilDoneSkipsWhileItsOwnRunLasts() {
+        ScheduleDefinition schedule = new ScheduleDefinition(
+                        "s", new Timetable.Every(1_000), Label.of("jobs"), Item.of("x"))
+                .uniqueUntilDone();
+        queue.apply(new AddSchedule(schedule, false));
+        push("of a client", schedule.options());
+        take();
+        push("waiting", NONE.uniqueBy(Label.of("schedule:s")).delayedBy(HOUR_MILLIS));
+        queue.restart();
+
+        runScheduleAt(1);
+        Lease run = take();
+        runScheduleAt(2);
+        assertThat(queue.machine.storedSchedules().iterator().next().pushes()).isOne();
+        queue.apply(new Acknowledge(run));
+        runScheduleAt(3);
+
+        assertThat(queue.machine.storedSchedules().iterator().next().pushes()).isEqualTo(2);
+    }
+
+    private void runScheduleAt(int second) {
+        new Planner(line -> {})
+                .steps(queue.machine.storedSchedules(), RandomCommands.FIRST_DAY_MILLIS + 1_000L * second)
+                .forEach(step ->
+                        queue.machine.applyToSchedule(Position.NONE, step.encode(), creator -> Permissions.ALL));
     }
 
     @Test
@@ -146,10 +233,7 @@ class UniqueJobsTest extends JobScenario {
                 false));
         queue.restart();
         for (int second = 1; second <= 6; second++) {
-            new Planner(line -> {})
-                    .steps(queue.machine.storedSchedules(), RandomCommands.FIRST_DAY_MILLIS + 1_000L * second)
-                    .forEach(step ->
-                            queue.machine.applyToSchedule(Position.NONE, step.encode(), creator -> Permissions.ALL));
+            runScheduleAt(second);
             if (second == 3) {
                 queue.apply(new Acknowledge(take()));
             }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.BatchDefinition;
@@ -27,6 +28,9 @@ final class ReadableRow {
     private static final List<String> NAME_COLUMNS = List.of("group_key", "unique_key", "dedup_key", "follow_up_queue");
     private static final List<String> NUMBER_COLUMNS =
             List.of("delay_ms", "due_at_ms", "ttl_ms", "dedup_ms", "within_ms");
+
+    /** This attribute is an option, so the tables of earlier releases need no new column. */
+    private static final String UNTIL = "ftqueue.until";
 
     private final Dialect dialect;
     private final ResultSet row;
@@ -103,17 +107,26 @@ final class ReadableRow {
         require(has("unique_key") || !row.getBoolean("replaces"), "replaces needs unique_key");
         long delayMillis = millis("delay_ms").orElse(0L);
         require(delayMillis == 0 || !has("due_at_ms"), "delay_ms and due_at_ms exclude each other");
+        Map<String, String> attributes = new TreeMap<>(text("attributes")
+                .map(AttributesJson::parse)
+                .orElse(Attributes.NONE)
+                .values());
+        String until = attributes.remove(UNTIL);
+        require(
+                until == null || (until.equals("done") && has("unique_key") && !row.getBoolean("replaces")),
+                "the attribute " + UNTIL + " must be done, and needs unique_key without replaces");
         return new PushOptions(
                 delayMillis,
                 label("dedup_key"),
                 millis("dedup_ms").orElse(0L),
-                text("attributes").map(AttributesJson::parse).orElse(Attributes.NONE),
+                new Attributes(attributes),
                 number("due_at_ms").map(Instant::ofEpochMilli),
                 millis("ttl_ms").orElse(0L),
                 label("group_key"),
                 label("unique_key"),
                 row.getBoolean("replaces"),
-                label("batch"));
+                label("batch"),
+                until != null);
     }
 
     private byte[] body() throws SQLException {

@@ -2,6 +2,7 @@ package org.ftqueue.outbox.relay;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -250,6 +251,13 @@ public final class Relay implements AutoCloseable {
      */
     public long insert(Connection transaction, QueueCommand command) throws SQLException {
         return NewRows.insert(transaction, tableFor(transaction), command);
+    }
+
+    /** Deletes a row of {@link #insert} in the same transaction, and returns whether it was still there. For the test kit. Blocks. */
+    public boolean withdraw(Connection transaction, long token) throws SQLException {
+        try (Statement delete = transaction.createStatement()) {
+            return delete.executeUpdate("DELETE FROM " + tableFor(transaction) + " WHERE token = " + token) > 0;
+        }
     }
 
     /** Returns the name of the table of {@link #insert}, as SQL needs it. */

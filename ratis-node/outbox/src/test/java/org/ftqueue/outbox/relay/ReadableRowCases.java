@@ -17,7 +17,11 @@ import javax.sql.DataSource;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.internal.wire.queue.DeliveryOps;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +43,8 @@ public abstract class ReadableRowCases {
             body, unique_key | 'x', REPEAT('ü', 200) | unique_key must have 1 to 255 bytes
             body, dedup_key | 'x', 'k' | must be set together
             body, replaces | 'x', TRUE | replaces needs unique_key
+            body, attributes | 'x', '{"ftqueue.until": "done"}' | needs unique_key without replaces
+            body, unique_key, attributes | 'x', 'k', '{"ftqueue.until": "secret"}' | must be done
             body, within_ms | 'x', 1 | within_ms needs follow_up_queue
             closes | TRUE | must have '' as its queue
             body, attributes | 'x', '{"secret": []}' | JSON object
@@ -123,6 +129,7 @@ public abstract class ReadableRowCases {
         insert("queue, body, unique_key", "'unique', 'first', 'k'");
         insert("queue, body, unique_key, replaces", "'unique', 'latest', 'k', TRUE");
         insert("queue, body, unique_key, replaces", "'unique', 'duplicate', 'k', FALSE");
+        insert("queue, body, unique_key, attributes", "'unique', 'lasting', 'u', '{\"ftqueue.until\": \"done\"}'");
         insert("queue, body, dedup_key, dedup_ms", "'once', 'first', 'k', 60000");
         insert("queue, body, dedup_key, dedup_ms", "'once', 'second', 'k', 60000");
         insert(
@@ -137,7 +144,16 @@ public abstract class ReadableRowCases {
         assertThat(ftq.items("jobs").get(0).expiresAt()).contains(now.plusSeconds(60));
         assertThat(ftq.items("times").stream().map(item -> item.dueAt().orElseThrow()))
                 .containsExactly(now.plusSeconds(3600), due);
-        assertThat(ftq.texts("unique")).containsExactly("latest");
+        assertThat(ftq.texts("unique")).containsExactly("latest", "lasting");
+        assertThat(ftq.items("unique")).allMatch(item -> item.attributes().isEmpty());
+        ftq.client()
+                .call(DeliveryOps.TAKE, new QueueCommand.Take(List.of(QueueRef.of(Label.of("unique"))), 2, 60_000))
+                .join();
+        assertThat(ftq.client()
+                        .push("unique", "again", PushOptions.NONE.uniqueUntilDone(Label.of("u")))
+                        .join()
+                        .ready())
+                .isEqualTo(QueueCommand.STORED_BEFORE);
         assertThat(ftq.items("large")).extracting(QueuedItem::length).containsExactly(Item.MAX_BYTES, Item.MAX_BYTES);
         assertThat(ftq.items("large").get(0).attributes().values().get("a")).hasSize(16_000);
         ftq.advance(Duration.ofSeconds(2));

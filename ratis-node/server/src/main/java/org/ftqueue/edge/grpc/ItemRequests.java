@@ -32,7 +32,7 @@ final class ItemRequests {
     private ItemRequests() {}
 
     static QueueCommand push(PushItemsRequest request) {
-        return JobRequests.push(PushJobsRequest.newBuilder().setPush(request).build());
+        return JobRequests.push(PushJobsRequest.newBuilder().setPush(request).build(), false);
     }
 
     static QueueCommand take(TakeItemsRequest request) {

@@ -47,7 +47,7 @@ final class JobRequests {
         return new Query.Status(Requests.queue(request.getQueue()), ItemId.parse(request.getId()));
     }
 
-    static QueueCommand push(PushJobsRequest request) {
+    static QueueCommand push(PushJobsRequest request, boolean untilDone) {
         PushItemsRequest push = request.getPush();
         PushOptions options = new PushOptions(
                 push.getDelayMillis(),
@@ -59,7 +59,8 @@ final class JobRequests {
                 WorkRequests.label(push.getGroup()),
                 WorkRequests.label(request.getUnique()),
                 request.getReplace(),
-                WorkRequests.label(request.getBatch()));
+                WorkRequests.label(request.getBatch()),
+                untilDone);
         return new QueueCommand.PushForIds(new QueueCommand.Push(
                 Requests.queue(push.getQueue()), WorkRequests.items(push.getItemsList()), options));
     }

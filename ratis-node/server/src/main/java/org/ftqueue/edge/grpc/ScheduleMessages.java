@@ -25,13 +25,17 @@ final class ScheduleMessages {
         return add(request.getSchedule(), PushOptions.NONE, request.getReplace());
     }
 
-    static QueueCommand add(AddScheduleWithRequest request) {
+    static QueueCommand add(AddScheduleWithRequest request, boolean untilDone) {
         ScheduleOptions given = request.getOptions();
         PushOptions options = PushOptions.NONE
                 .withAttributes(new Attributes(given.getAttributesMap()))
                 .expiringAfter(given.getTtlMillis());
         options = WorkRequests.label(given.getGroup()).map(options::inGroup).orElse(options);
         options = WorkRequests.label(given.getUnique()).map(options::uniqueBy).orElse(options);
+        if (untilDone) {
+            options = options.uniqueUntilDone(options.unique()
+                    .orElseThrow(() -> new IllegalArgumentException("options.unique is empty; give the key")));
+        }
         return add(request.getSchedule(), options, request.getReplace());
     }
 
@@ -71,7 +75,8 @@ final class ScheduleMessages {
                 .setCreator(info.creator())
                 .setPushes(info.pushes())
                 .setFailures(info.failures())
-                .setPaused(info.paused());
+                .setPaused(info.paused())
+                .setUntilDone(info.definition().options().untilDone());
         PushOptions options = info.definition().options();
         if (!options.equals(PushOptions.NONE)) {
             state.getOptionsBuilder()

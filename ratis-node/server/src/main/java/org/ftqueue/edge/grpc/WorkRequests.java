@@ -67,7 +67,8 @@ final class WorkRequests {
             case PUSH_ITEMS -> ItemRequests.push(operation.getPushItems());
             case TAKE_ITEMS -> ItemRequests.take(operation.getTakeItems());
             case GIVE_BACK -> ItemRequests.giveBack(operation.getGiveBack());
-            case PUSH_JOBS -> JobRequests.push(operation.getPushJobs());
+            case PUSH_JOBS -> JobRequests.push(operation.getPushJobs(), false);
+            case PUSH_UNTIL_DONE -> JobRequests.push(operation.getPushUntilDone(), true);
             case ACK_WITH -> JobRequests.ack(operation.getAckWith());
             case ACK_AND_KEEP -> JobRequests.ackAndKeep(operation.getAckAndKeep());
             case CHECKPOINT -> LongJobMessages.checkpoint(operation.getCheckpoint());

@@ -68,7 +68,7 @@ final class WorkResponses {
                 QueueReplies.decodeItems(replies.get(i)).forEach(item -> result.addItems(ByteString.copyFrom(item)));
             } else if (operation.hasTake()) {
                 QueueReplies.decodeLeasedItems(replies.get(i)).forEach(item -> result.addTaken(item(item)));
-            } else if (operation.hasPushItems() || operation.hasPushJobs()) {
+            } else if (operation.hasPushItems() || operation.hasPushJobs() || operation.hasPushUntilDone()) {
                 PushItemsResponse.Applied.Builder pushed = ItemResponses.pushed(replies.get(i));
                 result.setStoredBefore(pushed.getStoredBefore()).addAllIds(pushed.getIdsList());
             } else if (operation.hasTakeItems()) {

@@ -405,14 +405,32 @@ final class WorkService extends WorkGrpc.WorkImplBase {
     @Override
     public void pushJobs(PushJobsRequest request, StreamObserver<PushItemsResponse> call) {
         calls.order(
-                call, () -> Requests.command(request.getCommand(), JobRequests.push(request)), ItemResponses::pushed);
+                call,
+                () -> Requests.command(request.getCommand(), JobRequests.push(request, false)),
+                ItemResponses::pushed);
     }
 
     @Override
     public void addScheduleWith(AddScheduleWithRequest request, StreamObserver<ChangedResponse> call) {
         calls.order(
                 call,
-                () -> Requests.command(request.getCommand(), ScheduleMessages.add(request)),
+                () -> Requests.command(request.getCommand(), ScheduleMessages.add(request, false)),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void pushUntilDone(PushJobsRequest request, StreamObserver<PushItemsResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), JobRequests.push(request, true)),
+                ItemResponses::pushed);
+    }
+
+    @Override
+    public void addScheduleUntilDone(AddScheduleWithRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ScheduleMessages.add(request, true)),
                 ItemResponses::changed);
     }
 

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.ftqueue.api.Identity;
-import org.ftqueue.api.JobCommand;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -58,7 +57,7 @@ final class ClientPool {
         static Kind of(QueueCommand command) {
             if (command instanceof SqsReceive) {
                 return RECEIVES;
-            } else if (command instanceof SqsDelete || command instanceof JobCommand.Cancel) {
+            } else if (command instanceof SqsDelete || command instanceof QueueCommand.OnIds) {
                 return LATE_DELETES;
             }
             return QueueOps.growth(command).kind() == Growth.Kind.ADDS ? ADDS : OTHER;
@@ -114,19 +113,21 @@ final class ClientPool {
         };
     }
 
-    /** Reads a job when it has ended, when the wait is over, or when the port stops. Port's thread only. */
-    CompletableFuture<Outcome> status(
-            Identity caller, QueueCommand.Query.Status job, Duration wait, CompletableFuture<Void> abandoned) {
+    /** Reads a job or a batch when it has ended, when the wait is over, or when the port stops. Port's thread only. */
+    CompletableFuture<Outcome> readAtEnd(
+            Identity caller, QueueCommand.Query query, Duration wait, CompletableFuture<Void> abandoned) {
         return call(new Lane(caller, Kind.STATUS), client -> {
             if (stopping || wait.isZero()) {
-                return client.read(job);
+                return client.read(query);
             }
-            CompletableFuture<Answer> ended = client.statusWaiting(job.queue(), job.id(), wait);
+            CompletableFuture<Answer> ended = query instanceof QueueCommand.Query.Status job
+                    ? client.statusWaiting(job.queue(), job.id(), wait)
+                    : client.batches().showWaiting(((QueueCommand.Query.ShowBatch) query).name(), wait, batch -> {});
             Runnable end = () -> ended.cancel(false);
             waits.add(end);
             var unused = abandoned.thenRun(end);
             return ended.whenComplete((answer, failure) -> onThread(() -> waits.remove(end)))
-                    .exceptionallyCompose(cancelled -> client.read(job));
+                    .exceptionallyCompose(cancelled -> client.read(query));
         });
     }
 

@@ -46,22 +46,21 @@ final class JsonExchange extends Exchange {
     void serve(HttpRequest http, Identity caller) {
         JobRequest request = JobRequest.of(http);
         SqsBackend cluster = port.clients().backend(caller, abandoned);
-        hold(request instanceof JobRequest.Push push ? push.heapBytes() : 0);
+        hold(
+                request instanceof JobRequest.Push push
+                        ? push.heapBytes()
+                        : http.body().size());
         if (request instanceof JobRequest.Push push) {
             boolean keyed = !push.command().token().isEmpty();
             // Never refused for its size: status 503 would invite a second push.
             after(cluster.submit(push.command()), outcome -> finish(JobAnswers.pushed(outcome, keyed, push.warning())));
-        } else if (request instanceof JobRequest.Status status) {
+        } else if (request instanceof JobRequest.Wait wait) {
             after(
-                    port.clients().status(caller, status.query(), status.timeout(), abandoned),
-                    outcome -> finishIfItFits(JobAnswers.status(outcome)));
-        } else if (request instanceof JobRequest.Cancel cancel) {
-            after(
-                    cluster.submit(cancel.command()),
-                    outcome -> finish(
-                            JobAnswers.cancelled(outcome, cancel.command().ids().get(0))));
+                    port.clients().readAtEnd(caller, wait.query(), wait.timeout(), abandoned),
+                    outcome -> finishIfItFits(wait.answer(outcome)));
         } else {
-            finishIfItFits(JobAnswers.description());
+            // Only a read has a large answer.
+            after(((JobRequest.Call) request).answer().apply(cluster), this::finishIfItFits);
         }
     }
 

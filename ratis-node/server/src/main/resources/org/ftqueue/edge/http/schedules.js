@@ -10,8 +10,8 @@ import { $, counted, duration, make, named, say, visible, visibleLine } from './
 const result = ({ queue, lastItemId, lastFailure }) => lastItemId ? ['pushed ', make('a', { href: href({ queue, item: lastItemId }) }, lastItemId)]
   : lastFailure ? [make('span', { className: 'reason' }, visibleLine(lastFailure))] : [];
 
-const options = ({ unique, ttlMillis, group, attributes }) => [
-  unique && 'unique', ttlMillis && `time to live ${duration(ttlMillis)}`, group && `group ${group}`,
+const options = ({ unique, untilDone, ttlMillis, group, attributes }) => [
+  unique && (untilDone ? 'unique until done' : 'unique'), ttlMillis && `time to live ${duration(ttlMillis)}`, group && `group ${group}`,
   ...Object.entries(attributes).map(([name, value]) => `${name}=${value}`),
 ].filter(Boolean).map(text => make('div', { className: 'clamped zero' }, visible(text)));
 

@@ -109,6 +109,10 @@ class GrpcAccessTest {
             Map.entry("AckAndKeep", "lease: '1-0-1'"),
             Map.entry("GetItem", "queue { id: 1 } id: '1-0' wait_millis: 5"),
             Map.entry("PushJobs", "push { queue { id: 1 } items: 'a' } unique: 'k'"),
+            Map.entry("PushUntilDone", "push { queue { id: 1 } items: 'a' } unique: 'k'"),
+            Map.entry(
+                    "AddScheduleUntilDone",
+                    "schedule { name: 's' queue: 'jobs' every_millis: 1000 } options { unique: 'k' }"),
             Map.entry("AddScheduleWith", "schedule { name: 's' queue: 'jobs' every_millis: 1000 }"),
             Map.entry("OpenBatch", "name: 'new' queue: 'jobs'"),
             Map.entry("CloseBatch", "name: 'b'"),

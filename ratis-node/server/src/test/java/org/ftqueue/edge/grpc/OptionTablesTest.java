@@ -55,7 +55,8 @@ class OptionTablesTest {
         boolean has(OptionRow row) {
             return row.equals(only)
                     || (only.name().startsWith("group") && row.name().equals("fair"))
-                    || (only.name().equals("replace") && row.name().equals("unique"))
+                    || (Set.of("replace", "untilDone").contains(only.name())
+                            && row.name().equals("unique"))
                     || Set.of("key", "keyMillis").containsAll(List.of(row.name(), only.name()));
         }
 
@@ -90,6 +91,9 @@ class OptionTablesTest {
         PushItemsRequest.Builder request = jobs.getPushBuilder().addItems(ByteString.EMPTY);
         request.getQueueBuilder().setLabel("jobs");
         for (OptionRow each : PushTable.rows().stream().filter(sample::has).toList()) {
+            if (each.equals(PushTable.UNTIL_DONE)) {
+                continue;
+            }
             // A node of level 3 has the call PushItems, and would skip a later field of it.
             Message.Builder owner = each.level().isAbove(Level.THIRD) ? jobs : request;
             FieldDescriptor field = SettingFields.field(owner, each);
@@ -100,7 +104,7 @@ class OptionTablesTest {
                 default -> owner.setField(field, 7L);
             }
         }
-        assertThat(((QueueCommand.PushForIds) JobRequests.push(jobs.build()))
+        assertThat(((QueueCommand.PushForIds) JobRequests.push(jobs.build(), row.equals(PushTable.UNTIL_DONE)))
                         .push()
                         .options())
                 .isEqualTo(options);
@@ -187,8 +191,10 @@ class OptionTablesTest {
         assertThat(QueueOps.encode(QueueOps.decodeCommand(bytes, row.level()))).isEqualTo(bytes);
         if (row.level().isAbove(Level.THIRD)) {
             // The key that a replacement needs comes before it, and so does the fairness that limits of groups need.
-            int firstTag =
-                    row.name().equals("replace") ? row.tag() - 1 : row.level().equals(Level.FIFTH) ? 8 : row.tag();
+            int firstTag = Set.of("replace", "untilDone").contains(row.name())
+                            || row.level().equals(Level.FIFTH)
+                    ? 8
+                    : row.tag();
             assertThatThrownBy(() -> QueueOps.decodeCommand(bytes, Level.THIRD))
                     .hasMessageStartingWith("tag " + firstTag + " is unknown");
         }

@@ -207,7 +207,7 @@ public final class RecoverCommand extends ShellCommand {
         }
         confirm(recovery, shell);
         RecoveryPlan.Applied applied =
-                plan.apply(Randomness.system().uuid(), job -> ExportLines.of(job.item(), job.uniqueKey()));
+                plan.apply(Randomness.system().uuid(), job -> ExportLines.of(job.item(), job.unique()));
         report(recovery, applied.cluster(), story, shell);
         applied.lines().forEach(line -> warn(line, story, shell));
     }

@@ -2,12 +2,13 @@ package org.ftqueue.shell.command.batch;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ftqueue.api.BatchInfo;
 import org.ftqueue.shell.command.queue.ItemWords;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.view.BatchView;
 import org.ftqueue.wire.BatchRemedy;
 
 /** Describes batches for {@code show} and {@code list}. Its sentences may contain control characters, which remarks make visible. */
@@ -18,19 +19,10 @@ final class BatchColumns {
 
     /** Returns the columns; only a table has the bar. */
     static Table<BatchInfo> of(Format format) {
-        Table<BatchInfo> table = new Table<BatchInfo>()
-                .column(Column.everywhere("name"), BatchInfo::name)
-                .column(Column.everywhere("state"), batch -> batch.state().word())
-                .column(Column.everywhere("pending"), BatchInfo::pending)
-                .column(Column.everywhere("done"), BatchInfo::done)
-                .column(Column.everywhere("failed"), BatchInfo::failed)
-                .column(Column.onlyData("queue"), BatchInfo::queue)
-                .column(Column.onlyData("parent"), BatchInfo::parent)
-                .column(Column.onlyData("leftMillis"), BatchInfo::leftMillis)
-                .column(Column.onlyData("timedOut"), BatchInfo::timedOut)
-                .column(Column.onlyData("followUp"), BatchInfo::followUp)
-                .column(Column.onlyData("failure"), batch -> batch.failure().isEmpty() ? Cell.ABSENT : batch.failure())
-                .column(Column.onlyData("always"), BatchInfo::always);
+        Table<BatchInfo> table = Table.ofView(BatchView.create().fields())
+                .show(Stream.of("name", "state", "pending", "done", "failed")
+                        .map(Column::everywhere)
+                        .toArray(Column[]::new));
         return format == Format.TABLE ? table.column(Column.notPlain("progress").rank(1), BatchColumns::bar) : table;
     }
 

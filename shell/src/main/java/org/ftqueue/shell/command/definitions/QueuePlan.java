@@ -14,10 +14,10 @@ import org.ftqueue.api.Right;
 import org.ftqueue.internal.wire.queue.SettingEffects;
 import org.ftqueue.internal.wire.queue.SettingTable;
 import org.ftqueue.internal.wire.queue.SettingValues;
+import org.ftqueue.records.VisibilityTimeout;
 import org.ftqueue.shell.command.definitions.file.Definitions;
 import org.ftqueue.shell.command.definitions.file.QueueDefaults;
 import org.ftqueue.shell.command.definitions.file.QueueKeys;
-import org.ftqueue.shell.command.queue.VisibilityTimeout;
 
 /** Plans the queues of a file. It sends only the settings that differ, and removes no queue. */
 record QueuePlan(Definitions file, ClusterDefinitions cluster, Plan plan) {

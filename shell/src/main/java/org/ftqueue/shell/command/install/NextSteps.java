@@ -19,7 +19,7 @@ final class NextSteps {
                     "  ssh " + node.host() + " sudo ftq node install - < " + ShellWord.of(directory.bundle(node.id())));
         }
         if (written.before().isEmpty()) {
-            lines.add("  ftq invite shop --role worker --queues 'shop.*' --out shop.context --context "
+            lines.add("  ftq invite shop --role worker --queues 'shop.*' --queues default --out shop.context --context "
                     + ShellWord.of(directory.cluster()));
             lines.add("Keep " + directory.path() + " secret, and keep a copy: it has the CA's key.");
             return lines;

@@ -8,8 +8,8 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.RecentJobs;
-import org.ftqueue.internal.cluster.Level;
 import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.records.VisibilityTimeout;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -28,14 +28,6 @@ final class QueueColumns {
     /** Returns the columns of {@code queue list}. Its table is wide already, so it has outcomes only if items have failed or were dropped. */
     static Table<QueueDetails> ofList(List<QueueDetails> all) {
         View<QueueDetails> view = QueueView.create();
-        List<String> names = List.copyOf(view.fields().keySet());
-        List<String> order = new ArrayList<>(List.of(
-                "id", "label", "size", "bytes", "pushed", "popped", "leased", "delayed", "dead", "oldestReadyMillis"));
-        order.addAll(names.subList(names.indexOf("waiting"), names.indexOf("groups")));
-        order.addAll(List.of("cancelled", "maxDeliveries", "deadLetters"));
-        order.addAll(
-                QueueView.settings(level -> level.isAbove(Level.FIFTH)).fields().keySet());
-        order.add("heldGroups");
         boolean failures = all.stream().anyMatch(queue -> queue.outcomes().failed() > 0);
         return common(view, all)
                 .show(
@@ -54,7 +46,7 @@ final class QueueColumns {
                                 .rank(1))
                 // A narrow terminal shows failures rather than this setting.
                 .change("keepDoneMillis", column -> column.rank(4))
-                .select(order);
+                .select(QueueView.listed());
     }
 
     /** Returns the fields of {@code queue show}. A table has those of its first line; {@link #furtherTables} has the others. */
@@ -74,7 +66,7 @@ final class QueueColumns {
                 .fields(queue);
         int settings =
                 fields.stream().map(field -> field.column().path()).toList().indexOf("paused");
-        fields.add(settings + VISIBILITY_PLACE, visibility.field());
+        fields.add(settings + VISIBILITY_PLACE, VisibilityOption.field(visibility));
         fields.add(settings, position);
         return fields;
     }
@@ -105,7 +97,7 @@ final class QueueColumns {
         List<Field> fields = Table.ofView(QueueView.settings(level -> true).fields())
                 .show(settings(List.of(settings)))
                 .fields(settings);
-        fields.add(VISIBILITY_PLACE, visibility.field());
+        fields.add(VISIBILITY_PLACE, VisibilityOption.field(visibility));
         return fields;
     }
 

@@ -20,6 +20,7 @@ import org.ftqueue.shell.jobfile.ExportLines;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Progress;
+import org.ftqueue.view.ListedState;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,7 +49,7 @@ final class QueueExport extends ReadingCommand implements DashedWords {
     @Option(
             names = "--state",
             paramLabel = "STATE",
-            converter = ListedState.Word.class,
+            converter = StateWord.class,
             description =
                     "Only jobs that are ready, leased, delayed, retrying (delayed after a failure), dead, done or cancelled.")
     private @Nullable ListedState state;

@@ -29,6 +29,7 @@ import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.RowPages;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.view.ListedState;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,7 +72,7 @@ final class QueueItems extends ReadingCommand implements DashedWords {
     @Option(
             names = "--state",
             paramLabel = "STATE",
-            converter = ListedState.Word.class,
+            converter = StateWord.class,
             description =
                     "Only jobs that are ready, leased, delayed, retrying (delayed after a failure), dead, done or cancelled.")
     private @Nullable ListedState state;

@@ -69,6 +69,7 @@ import picocli.CommandLine.Parameters;
             "  ftq queue push jobs report --at 2027-01-04T09:00+01:00 --attr tenant=acme --ttl 1h",
             "  ftq queue push jobs 'invoice 7' --key invoice-7 --for 24h      deduplicate for 24 hours",
             "  ftq queue push index page-7 --unique page-7      not if it is waiting already",
+            "  ftq queue push sync shop-7 --unique shop-7 --until done      nor while it runs",
             "  ftq queue push index v2 --unique page-7 --replace --delay 30s      debounce",
             "  ftq queue push rows --file rows.txt --batch import-7"
         })
@@ -195,6 +196,9 @@ final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesIt
         if (given.has("--replace") && !given.has("--unique")) {
             throw Failure.usage("--replace goes with --unique KEY, which names the item to replace");
         }
+        if (given.has("--until") && !given.has("--unique")) {
+            throw Failure.usage("--until goes with --unique KEY");
+        }
         return given.pushOptions();
     }
 
@@ -284,7 +288,8 @@ final class QueuePush extends ShellCommand implements DashedWords, Trait.TakesIt
         if (waiting.isEmpty() && options.key().isPresent()) {
             return "nothing was pushed: the queue remembers an earlier push with this key";
         }
-        String waits = waiting.map(item -> "item " + item).orElse("an item") + " waits with this unique key";
+        String waits = waiting.map(item -> "item " + item).orElse("an item")
+                + (options.untilDone() ? " holds" : " waits with") + " this unique key";
         return options.replace() ? waits + ", and now has the new body" : "nothing was pushed: " + waits;
     }
 

@@ -13,6 +13,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.internal.wire.queue.SettingEffects;
 import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.records.VisibilityTimeout;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -74,7 +75,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
             throw Failure.usage("set what? " + given.names() + " or --visibility-timeout");
         }
         Optional<VisibilityTimeout> wanted =
-                Optional.ofNullable(visibilityTimeout).map(VisibilityTimeout::of);
+                Optional.ofNullable(visibilityTimeout).map(VisibilityOption::of);
         var queue = argument.queue();
         QueueCommand.Configure changes = Invocation.checked(() -> SettingTable.change(queue, Optional.empty(), given));
         Operations operations = new Operations(shell);
@@ -85,13 +86,15 @@ final class QueueSet extends ShellCommand implements DashedWords {
         QueueDescriptions.Described described = QueueDescriptions.describe(queue, operations::readNow);
         QueueDetails now = described.details();
         Label label = now.summary().label();
-        VisibilityTimeout before = VisibilityTimeout.read(described, operations::readNow);
+        VisibilityTimeout before = VisibilityOption.read(described, operations::readNow);
         VisibilityTimeout visibility = wanted.orElse(before);
         QueueOptions options = changes.optionsAfter(now.options());
 
         Operations.Done done;
         if (given.hasAny()) {
-            done = visibility.equals(before) ? operations.change(changes) : visibility.setBefore(changes, label, shell);
+            done = visibility.equals(before)
+                    ? operations.change(changes)
+                    : VisibilityOption.setBefore(visibility, changes, label, shell);
         } else {
             done = operations.change(visibility.commandFor(label));
         }

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.records.VisibilityTimeout;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
@@ -46,7 +47,7 @@ final class QueueShow extends ReadingCommand implements DashedWords {
         var described = QueueDescriptions.describe(argument.queue(), query -> operations.read(query, read.stale()));
         QueueDetails details = described.details();
         QueueSummary queue = details.summary();
-        VisibilityTimeout visibility = VisibilityTimeout.read(described, query -> operations.read(query, read.stale()));
+        VisibilityTimeout visibility = VisibilityOption.read(described, query -> operations.read(query, read.stale()));
         ExitCode code = shell.print(
                 Result.one(QueueColumns.ofOne(details, described.done().position(), visibility)));
         if (!shell.output().forPeople()) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import org.ftqueue.internal.text.Durations;
 import org.ftqueue.internal.wire.queue.OptionRow;
 import org.ftqueue.internal.wire.queue.PushTable;
 import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.records.SettingWords;
 import org.ftqueue.records.TimeOfDay;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
@@ -44,9 +44,11 @@ public final class RowOptions implements OptionRow.Values {
                 OptionSpec.builder(flag.names().toArray(String[]::new)).description(flag.help());
         return switch (row.kind()) {
             case SWITCH ->
-                takesOnOrOff(row)
-                        ? option.paramLabel("on|off").type(String.class).completionCandidates(List.of("on", "off"))
-                        : option.type(boolean.class).initialValue(false);
+                wordsOf(row).isEmpty()
+                        ? option.type(boolean.class).initialValue(false)
+                        : option.paramLabel(String.join("|", wordsOf(row)))
+                                .type(String.class)
+                                .completionCandidates(wordsOf(row));
             case COUNT -> option.paramLabel("N").type(Long.class).converters(new NumberOrNone.OfQueue());
             case BYTES -> option.paramLabel("SIZE").type(Long.class).converters(new NumberOrNone.BytesOfQueue());
             case MILLIS -> {
@@ -66,22 +68,26 @@ public final class RowOptions implements OptionRow.Values {
         return SettingTable.rows().stream().anyMatch(setting -> setting.name().equals(row.name()));
     }
 
-    private static boolean takesOnOrOff(OptionRow row) {
-        return row.flags().size() == 1 && isSetting(row);
+    /** Returns the words for on and for off, if the flag of this switch takes one. */
+    private static List<String> wordsOf(OptionRow row) {
+        if (row.name().equals(PushTable.UNTIL_DONE.name())) {
+            return PushTable.UNTIL_WORDS;
+        }
+        return row.flags().size() == 1 && isSetting(row) ? List.of("on", "off") : List.of();
     }
 
-    private static boolean isOn(String flag, String word) {
-        if (!word.equals("on") && !word.equals("off")) {
-            throw Failure.usage(flag + " takes on or off, not '" + word + "'");
+    private static boolean isOn(String flag, List<String> words, String word) {
+        if (!words.contains(word)) {
+            throw Failure.usage(flag + " takes " + String.join(" or ", words) + ", not '" + word + "'");
         }
-        return word.equals("on");
+        return word.equals(words.get(0));
     }
 
     private static Duration durationOrNone(String text) {
         try {
-            return text.equalsIgnoreCase("none") ? Duration.ZERO : Durations.parse(text);
+            return SettingWords.durationOrNone(text);
         } catch (IllegalArgumentException wrong) {
-            throw new TypeConversionException(wrong.getMessage() + "; 'none' turns it off");
+            throw new TypeConversionException(wrong.getMessage());
         }
     }
 
@@ -174,9 +180,9 @@ public final class RowOptions implements OptionRow.Values {
         OptionSpec option = spec(flag);
         return switch (row.kind()) {
             case SWITCH ->
-                takesOnOrOff(row)
-                        ? isOn(flag, option.getValue())
-                        : flag.equals(row.flags().get(0).name());
+                wordsOf(row).isEmpty()
+                        ? flag.equals(row.flags().get(0).name())
+                        : isOn(flag, wordsOf(row), option.getValue());
             case COUNT, BYTES -> limit(flag, option.<Long>getValue(), row.most());
             case MILLIS -> millis(flag, option.getValue(), Duration.ofMillis(row.most()));
             case RATE -> Rate.parse(option.getValue());
@@ -187,43 +193,9 @@ public final class RowOptions implements OptionRow.Values {
         };
     }
 
-    /**
-     * Reads the value of a setting from a file, in the forms that its flag takes. A switch also takes true and false.
-     *
-     * @throws IllegalArgumentException with the right form, if the text is wrong
-     */
-    public static Object parseSetting(OptionRow row, String text) {
-        try {
-            return switch (row.kind()) {
-                case SWITCH -> parseSwitch(text);
-                case COUNT -> limit("it", new NumberOrNone.OfQueue().convert(text), row.most());
-                case BYTES -> limit("it", new NumberOrNone.BytesOfQueue().convert(text), row.most());
-                case MILLIS -> durationOrNone(text).toMillis();
-                case RATE -> Rate.parse(text);
-                case LABEL -> text;
-                case KEY, TIME, ATTRIBUTES -> throw new IllegalStateException(row.name() + " is no setting");
-            };
-        } catch (Failure | TypeConversionException wrong) {
-            throw new IllegalArgumentException(wrong.getMessage(), wrong);
-        }
-    }
-
-    /** Reads true, false, on or off in any case; throws {@link IllegalArgumentException} for another text. */
-    public static boolean parseSwitch(String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "on" -> true;
-            case "false", "off" -> false;
-            default -> throw new IllegalArgumentException("write true or false, not '" + text + "'");
-        };
-    }
-
     /** Returns the value of an option for a limit, if it is 0 to {@code most}. */
     static long limit(String flag, long value, long most) {
-        if (value < 0 || value > most) {
-            String range = most == Long.MAX_VALUE ? "upwards" : "to " + most;
-            throw Failure.usage(flag + " is a number from 1 " + range + ", or none, not " + value);
-        }
-        return value;
+        return Invocation.checked(() -> SettingWords.inRange(flag, value, most));
     }
 
     private static long millis(String flag, Duration value, Duration most) {

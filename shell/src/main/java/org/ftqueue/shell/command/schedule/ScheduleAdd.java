@@ -79,6 +79,12 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
     @Option(names = "--unique", description = "Skip a run while the job of an earlier run waits for its first attempt.")
     private boolean unique;
 
+    @Option(
+            names = "--until",
+            paramLabel = "done|started",
+            description = "With --unique, 'done' also skips a run while that job runs or retries (default: started).")
+    private @Nullable String until;
+
     private final RowOptions given = new RowOptions(PushTable.rows().stream()
             .filter(row -> List.of("attributes", "ttlMillis", "group").contains(row.name()))
             .toList());
@@ -86,6 +92,16 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
     @Override
     public void addOptions(CommandSpec command) {
         given.addTo(command);
+    }
+
+    private ScheduleDefinition withKey(ScheduleDefinition schedule) {
+        if (until != null && !unique) {
+            throw Failure.usage("--until goes with --unique");
+        }
+        if (until != null && PushTable.isUntilDone(until)) {
+            return schedule.uniqueUntilDone();
+        }
+        return unique ? schedule.unique() : schedule;
     }
 
     /** The names of time zones, for completion. */
@@ -102,7 +118,7 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
         DueTimes times = Invocation.checked(() -> DueTimes.of(timetable));
         ScheduleDefinition schedule = Invocation.checked(
                 () -> new ScheduleDefinition(name, timetable, Label.of(label), Item.of(item), given.pushOptions()));
-        AddSchedule add = Invocation.checked(() -> new AddSchedule(unique ? schedule.unique() : schedule, replace));
+        AddSchedule add = Invocation.checked(() -> new AddSchedule(withKey(schedule), replace));
         Operations operations = new Operations(shell);
         Operations.Done done;
         try {

@@ -82,7 +82,7 @@ final class ScheduleList extends ReadingCommand {
     /** Returns the options as they are typed, or their beginning. The table has no space for them. */
     private static String flags(PushOptions options) {
         List<String> words = new ArrayList<>();
-        options.unique().ifPresent(key -> words.add("--unique"));
+        options.unique().ifPresent(key -> words.add(options.untilDone() ? "--unique --until done" : "--unique"));
         if (options.ttlMillis() > 0) {
             words.addAll(List.of("--ttl", Durations.format(Duration.ofMillis(options.ttlMillis()))));
         }

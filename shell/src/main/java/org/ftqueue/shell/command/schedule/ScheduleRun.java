@@ -44,7 +44,7 @@ final class ScheduleRun extends ShellCommand {
         boolean pushed = answer.ready() != QueueCommand.STORED_BEFORE;
         ItemId id = answer.ids().get(0);
         if (!pushed) {
-            shell.output().remark("nothing was pushed: item " + id + " waits with the schedule's unique key");
+            shell.output().remark("nothing was pushed: item " + id + " holds the schedule's unique key");
         }
         return operations.print(
                 done,

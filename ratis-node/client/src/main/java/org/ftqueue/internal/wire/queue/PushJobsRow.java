@@ -48,7 +48,12 @@ final class PushJobsRow {
             PushOptions options = PushTable.readOptions(each, level);
             return new QueueCommand.Push(QueueRef.of(queue), List.of(each.bytes32("item", Item.MAX_BYTES)), options);
         });
-        return new PushJobs(queue, token, jobs, in.u8("halvings"));
+        PushJobs push = new PushJobs(queue, token, jobs, in.u8("halvings"));
+        if (!level.isAtLeast(Level.TENTH)
+                && jobs.stream().anyMatch(job -> job.options().batch().isPresent())) {
+            throw new IllegalArgumentException(PushJobs.RULE);
+        }
+        return push;
     }
 
     private static Growth growth(PushJobs push) {

@@ -94,7 +94,26 @@ public final class PushTable {
             OptionRow.of(10, Level.FOURTH, "batch", "batch", Kind.KEY)
                     .flag("--batch", "Add the jobs to this batch ('ftq batch open')."));
 
+    /** Whether a unique key lasts until done. People write one of {@link #UNTIL_WORDS}. */
+    public static final OptionRow UNTIL_DONE = value(
+            options -> options.untilDone() ? true : null,
+            OptionRow.of(11, Level.TENTH, "untilDone", "until done", Kind.SWITCH)
+                    .flag(
+                            "--until",
+                            "With --unique, 'done' keeps the key through runs and retries (default: started)."));
+
+    /** The words for a key that lasts until done, and for one that does not. */
+    public static final List<String> UNTIL_WORDS = List.of("done", "started");
+
     private PushTable() {}
+
+    /** Returns whether the word is {@code done}; throws {@link IllegalArgumentException} if it is none of {@link #UNTIL_WORDS}. */
+    public static boolean isUntilDone(String word) {
+        if (!UNTIL_WORDS.contains(word)) {
+            throw new IllegalArgumentException("a unique key lasts until 'done' or until 'started'");
+        }
+        return word.equals(UNTIL_WORDS.get(0));
+    }
 
     /** Returns the options with these values; throws {@link IllegalArgumentException} if they are out of bounds or exclude each other. */
     public static PushOptions options(OptionRow.Values given) {
@@ -108,7 +127,8 @@ public final class PushTable {
                 given.value(GROUP, Label.class),
                 given.value(UNIQUE, Label.class),
                 given.value(REPLACE, Boolean.class).orElse(false),
-                given.value(BATCH, Label.class));
+                given.value(BATCH, Label.class),
+                given.value(UNTIL_DONE, Boolean.class).orElse(false));
     }
 
     static Growth growth(Push push) {
@@ -147,6 +167,7 @@ public final class PushTable {
                         .map(key -> (options.replace() ? ", replacing by " : ", unique by ")
                                 + (payload ? "'" + key + "'" : "a key"))
                         .orElse("")
+                + (options.untilDone() ? " until done" : "")
                 + options.batch().map(batch -> ", in batch '" + batch + "'").orElse("")
                 + (attributes.isEmpty() ? "" : ", with attributes" + (payload ? " " + attributes.values() : ""));
     }
@@ -200,10 +221,15 @@ public final class PushTable {
             last--;
         }
         Tags tags = Tags.ofCommand(in, ROWS.get(last).option().tag());
-        if (!tags.value(REPLACE, Boolean.class).orElse(true)) {
-            throw new WireException("replace is 0; leave it out");
-        }
+        requireOnOrAbsent(tags, REPLACE);
+        requireOnOrAbsent(tags, UNTIL_DONE);
         return options(tags);
+    }
+
+    private static void requireOnOrAbsent(Tags tags, OptionRow row) {
+        if (!tags.value(row, Boolean.class).orElse(true)) {
+            throw new WireException(row.title() + " is 0; leave it out");
+        }
     }
 
     /** Describes the items, the delay and the key. */

@@ -52,7 +52,7 @@ public final class ScheduleCodec {
         int lastTag = level.isAtLeast(Level.SEVENTH) ? FROM_FILE : level.isAtLeast(Level.FOURTH) ? OPTIONS : EVERY;
         Head head = Head.read(in);
         Tags tags = Tags.ofCommand(in, lastTag);
-        return new AddSchedule(definition(head, tags), replace, hasMark(tags, FROM_FILE, FROM_FILE_FLAG));
+        return new AddSchedule(definition(head, tags, level), replace, hasMark(tags, FROM_FILE, FROM_FILE_FLAG));
     }
 
     static String text(AddSchedule add, boolean payload) {
@@ -86,7 +86,7 @@ public final class ScheduleCodec {
         }
     }
 
-    private static ScheduleDefinition definition(Head head, Tags tags) {
+    private static ScheduleDefinition definition(Head head, Tags tags, Level level) {
         Optional<String> cron = getText(tags, CRON, "cron expression");
         Optional<String> zone = getText(tags, ZONE, "zone");
         OptionalLong every = tags.number(EVERY, "interval");
@@ -95,8 +95,7 @@ public final class ScheduleCodec {
         }
         Timetable timetable =
                 every.isPresent() ? new Timetable.Every(every.getAsLong()) : new Timetable.Cron(cron.get(), zone.get());
-        Optional<PushOptions> options =
-                tags.get(OPTIONS, "options", field -> PushTable.readOptions(field, Level.FOURTH));
+        Optional<PushOptions> options = tags.get(OPTIONS, "options", field -> PushTable.readOptions(field, level));
         if (options.equals(Optional.of(PushOptions.NONE))) {
             throw new WireException("the options of a schedule are empty; leave them out");
         }
@@ -144,7 +143,7 @@ public final class ScheduleCodec {
     }
 
     private static ScheduleInfo info(WireReader in) {
-        ScheduleDefinition definition = definition(Head.read(in), Tags.ofReply(in, OPTIONS));
+        ScheduleDefinition definition = definition(Head.read(in), Tags.ofReply(in, OPTIONS), Level.NEWEST);
         String creator = in.text8("creator");
         long pushes = in.count64("pushes");
         long failures = in.count64("failures");

@@ -129,7 +129,7 @@ public final class Pushes {
             return refusal;
         }
         long batchId = batch == null ? 0 : batches.idOf(batch);
-        StoredItem waiting = UniquePushes.waiting(queues, queue, options, stampNanos);
+        StoredItem waiting = UniquePushes.holder(queues, queue, options, stampNanos, call.running());
         if (waiting == null) {
             return store(queue, call, push, large, answersIds, batchId);
         }
@@ -290,7 +290,7 @@ public final class Pushes {
                 || unique != null
                 || !queue.kind().usesList()) {
             stored.forEach(
-                    item -> queue.pushTracked(tracked(queue, stampNanos, item, extras, options), !delayed, unique));
+                    item -> queue.pushTracked(tracked(queue, stampNanos, item, extras, options), !delayed, options));
         } else {
             queue.push(stored, extras, stampNanos);
         }

@@ -29,6 +29,11 @@ public final class RunningJobs {
 
     private record Member(int queueId, @Nullable Label group) {}
 
+    private record Job(int queueId, long number) {}
+
+    /** Only those of queues in which jobs that have begun hold unique keys. */
+    private final Set<Job> acknowledged = new LinkedHashSet<>();
+
     private final Set<Member> members = new LinkedHashSet<>();
     private final Set<Lease> saved = new LinkedHashSet<>();
     private final Map<Integer, Capacity.Floor> floors = new TreeMap<>();
@@ -67,12 +72,19 @@ public final class RunningJobs {
 
     private void addIfAcknowledged(QueueTable queues, QueueCommand.Settlement settlement) {
         QueueView queue = queues.read(settlement.lease().queueId());
-        if (queue == null
-                || (queue.settings().fairness().groupMaxItems() == 0 && !Capacity.isExceeded(queues, queue))) {
+        if (queue == null) {
             return;
         }
-        StoredItem item = queues.held(settlement.lease());
+        boolean limited = queue.settings().fairness().groupMaxItems() != 0 || Capacity.isExceeded(queues, queue);
+        boolean hasKeys = !queue.ledger().uniqueKeys().begun().keys().isEmpty();
+        StoredItem item = limited || hasKeys ? queues.held(settlement.lease()) : null;
         if (item == null || QueueOps.growth(settlement).kind() != Growth.Kind.FREES) {
+            return;
+        }
+        if (hasKeys) {
+            acknowledged.add(new Job(queue.id(), item.number()));
+        }
+        if (!limited) {
             return;
         }
         if (queues.follows(LevelRule.RUNNING_JOB_PASSES_GROUP_LIMIT)) {
@@ -86,6 +98,11 @@ public final class RunningJobs {
     /** Returns whether the item of this lease gets a checkpoint. */
     boolean save(Lease lease) {
         return saved.contains(lease);
+    }
+
+    /** Returns whether the transaction acknowledges this item, which has begun and holds a unique key. */
+    boolean acknowledge(QueueView queue, StoredItem item) {
+        return acknowledged.contains(new Job(queue.id(), item.number()));
     }
 
     /** Returns the size that pushes may give this queue, whatever its limits are. */

@@ -289,12 +289,14 @@ public final class ScheduledPushes {
     private void reclaimKey(StoredSchedule schedule, long stampNanos) {
         PushOptions options = schedule.definition().options();
         QueueView queue = queues.read(QueueRef.of(schedule.definition().queue()));
-        StoredItem waiting = queue == null ? null : UniquePushes.waiting(queues, queue, options, stampNanos);
-        if (queue != null
-                && waiting != null
-                && schedule.equals(ownerOfKey(options))
-                && !isLastRun(schedule, queue.idOf(waiting))) {
-            queues.write(queue).releaseUniqueKey(waiting);
+        if (queue == null || !schedule.equals(ownerOfKey(options))) {
+            return;
+        }
+        StoredItem holder = UniquePushes.holder(queues, queue, options, stampNanos, RunningJobs.NONE);
+        if (holder != null && !isLastRun(schedule, queue.idOf(holder))) {
+            queues.write(queue).releaseUniqueKey(holder);
+            // Behind a job that has begun, another may wait with the key.
+            reclaimKey(schedule, stampNanos);
         }
     }
 

@@ -1,9 +1,11 @@
 package org.ftqueue.statemachine.queue.command;
 
+import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.machine.LevelRule;
+import org.ftqueue.statemachine.queue.items.HeldKeys;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -13,13 +15,32 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.statemachine.queue.store.Ties;
 import org.jspecify.annotations.Nullable;
 
-/** Merges a push into the item that waits with its unique key. */
+/** Merges a push into the item that holds its unique key. */
 record UniquePushes(QueueTable queues, ItemStore store, RunningJobs running) {
-    /** Returns the item that waits with the key of these options, or null. One whose time to live is over will never be delivered. */
-    static @Nullable StoredItem waiting(QueueTable queues, QueueView queue, PushOptions options, long stampNanos) {
-        Long number = options.unique().isEmpty()
-                ? null
-                : queue.ledger().uniqueKeys().numbers().get(options.unique().get());
+    /**
+     * Returns the item that stands for a push with these options, or null. One that has begun does so only for a push until done, and not
+     * in the transaction that acknowledges it.
+     */
+    static @Nullable StoredItem holder(
+            QueueTable queues, QueueView queue, PushOptions options, long stampNanos, RunningJobs running) {
+        Label key = options.unique().orElse(null);
+        if (key == null) {
+            return null;
+        }
+        HeldKeys keys = queue.ledger().uniqueKeys();
+        StoredItem begun = options.untilDone()
+                ? willRun(queues, queue, keys.begun().numbers().get(key), stampNanos)
+                : null;
+        if (begun != null && !running.acknowledge(queue, begun)) {
+            return begun;
+        }
+        StoredItem waiting = willRun(queues, queue, keys.waitingWith(key), stampNanos);
+        return waiting == null || waiting.extras().failure() != null ? null : waiting;
+    }
+
+    /** Returns null for an item whose time to live is over, or that may have run before a restore. */
+    private static @Nullable StoredItem willRun(
+            QueueTable queues, QueueView queue, @Nullable Long number, long stampNanos) {
         if (number == null) {
             return null;
         }
@@ -29,12 +50,12 @@ record UniquePushes(QueueTable queues, ItemStore store, RunningJobs running) {
         long nowNanos = queues.follows(LevelRule.OUTAGES_COUNT)
                 ? queue.nowOfExpiry(item, stampNanos, queues.timeOfDay().nanos(), queues.elapsed())
                 : stampNanos;
-        return restored || item.extras().failure() != null || item.expiresAtNanos() <= nowNanos ? null : item;
+        return restored || item.expiresAtNanos() <= nowNanos ? null : item;
     }
 
     /** Returns null if the queue may have one more key. */
     static @Nullable Result limitRefusal(QueueView queue) {
-        return queue.ledger().uniqueKeys().keys().size() < QueueCommand.MAX_PUSH_KEYS
+        return queue.ledger().uniqueKeys().size() < QueueCommand.MAX_PUSH_KEYS
                 ? null
                 : new Result.Rejected(
                         Reason.LIMIT_EXCEEDED,

@@ -5,7 +5,7 @@ import org.ftqueue.statemachine.machine.HeapSize;
 import org.pcollections.TreePMap;
 
 /**
- * The unique keys of the items that wait in one queue for their first delivery. Immutable.
+ * Unique keys and their items, one to one. Immutable.
  *
  * @param numbers   of the items, by their keys
  * @param keys      the reverse
@@ -20,6 +20,12 @@ public record UniqueKeys(TreePMap<Label, Long> numbers, TreePMap<Long, Label> ke
         return before != null
                 ? minus(before).plus(key, number)
                 : new UniqueKeys(numbers.plus(key, number), keys.plus(number, key), heldBytes + bytesOf(key));
+    }
+
+    /** Returns them without this key. */
+    public UniqueKeys minus(Label key) {
+        Long number = numbers.get(key);
+        return number == null ? this : minus(number.longValue());
     }
 
     /** Returns them without the key of this item, if it has one. */

@@ -188,7 +188,8 @@ public final class SqsSends {
                 queue.ordersGroups() ? message.group() : message.group().or(() -> groupIdOf(message)),
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
         Result result = pushes.pushMessage(call, QueueRef.of(queue.id()), message, options);
         return result instanceof Result.Rejected ? failed(Status.QUEUE_FULL) : done(queue, queue.pushed() - 1);
     }

@@ -14,7 +14,7 @@ import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Group;
-import org.ftqueue.statemachine.queue.items.UniqueKeys;
+import org.ftqueue.statemachine.queue.items.HeldKeys;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.statemachine.queue.store.Ties;
@@ -31,6 +31,9 @@ public final class Ledger {
 
     /** In a snapshot, before the {@link Cancellations} of a queue that has any. The first count is never this low. */
     private static final long CANCELLATIONS_FOLLOW = Long.MIN_VALUE;
+
+    /** In a snapshot, before the keys that last until done, if the queue has any. */
+    private static final long LASTING_KEYS_FOLLOW = Long.MIN_VALUE + 1;
 
     /** A job that fails keeps its checkpoints, so this many bytes of them count as one more lease in {@link #unacknowledged}. */
     private static final int CHECKPOINT_BYTES_PER_LEASE = 2 << 10;
@@ -60,7 +63,7 @@ public final class Ledger {
     private TreePMap<Label, Long> byOrigin = TreePMap.empty();
     private long withOrigin;
     private long countBytes;
-    private UniqueKeys uniqueKeys = UniqueKeys.NONE;
+    private HeldKeys uniqueKeys = HeldKeys.NONE;
     private Cancellations cancellations = Cancellations.NONE;
     private ReturnedItems returned = ReturnedItems.NONE;
 
@@ -117,8 +120,8 @@ public final class Ledger {
         return extras.largeBytes() / CHECKPOINT_BYTES_PER_LEASE;
     }
 
-    void holdKey(Label key, long number) {
-        uniqueKeys = uniqueKeys.plus(key, number);
+    void holdKey(Label key, long number, boolean untilDone) {
+        uniqueKeys = uniqueKeys.plus(key, number, untilDone);
     }
 
     void noteDone(long stampNanos) {
@@ -129,7 +132,9 @@ public final class Ledger {
 
     void leased(StoredItem item) {
         unacknowledged++;
-        releaseKey(item);
+        if (item.extras().has(Ties.UNIQUE)) {
+            uniqueKeys = uniqueKeys.started(item.number());
+        }
     }
 
     void releaseKey(StoredItem item) {
@@ -196,7 +201,7 @@ public final class Ledger {
         byOrigin = TreePMap.empty();
         withOrigin = 0;
         countBytes = 0;
-        uniqueKeys = UniqueKeys.NONE;
+        uniqueKeys = HeldKeys.NONE;
         returned = ReturnedItems.NONE;
         context.holding = context.holding.departedAll(queueId);
         depart(cause, count);
@@ -306,7 +311,7 @@ public final class Ledger {
         return byOrigin;
     }
 
-    public UniqueKeys uniqueKeys() {
+    public HeldKeys uniqueKeys() {
         return uniqueKeys;
     }
 
@@ -326,13 +331,18 @@ public final class Ledger {
 
     /** Returns whether {@link #writeTo} has anything to store. */
     public boolean isUsed() {
-        return hasTies() || !uniqueKeys.keys().isEmpty() || !outcomes(0).equals(QueueOutcomes.NONE);
+        return hasTies() || uniqueKeys.size() > 0 || !outcomes(0).equals(QueueOutcomes.NONE);
     }
 
     public void writeTo(DataOutputStream out) throws IOException {
         if (cancellations.count() > 0) {
             out.writeLong(CANCELLATIONS_FOLLOW);
             cancellations.writeTo(out);
+        }
+        if (uniqueKeys.lastingCount() > 0) {
+            out.writeLong(LASTING_KEYS_FOLLOW);
+            write(out, uniqueKeys.begun().numbers());
+            write(out, uniqueKeys.untilDone().numbers());
         }
         for (long count : new long[] {acknowledged, failed, deadLettered, dropped, evicted, lastDoneNanos}) {
             out.writeLong(count);
@@ -343,7 +353,7 @@ public final class Ledger {
             out.writeLong(kind.getValue());
         }
         write(out, byOrigin);
-        write(out, uniqueKeys.numbers());
+        write(out, uniqueKeys.untilStarted().numbers());
     }
 
     private static void write(DataOutputStream out, Map<Label, Long> numbers) throws IOException {
@@ -360,6 +370,15 @@ public final class Ledger {
             cancellations = Cancellations.read(in);
             acknowledged = in.readLong();
         }
+        if (acknowledged == LASTING_KEYS_FOLLOW) {
+            read(
+                    in,
+                    "keys of begun jobs",
+                    (key, number) ->
+                            uniqueKeys = uniqueKeys.plus(key, number, true).started(number));
+            read(in, "keys until done", (key, number) -> holdKey(key, number, true));
+            acknowledged = in.readLong();
+        }
         failed = in.readLong();
         deadLettered = in.readLong();
         dropped = in.readLong();
@@ -369,7 +388,7 @@ public final class Ledger {
             tally(in.readLong(), null, in.readLong());
         }
         read(in, "origins", (origin, count) -> tally(0, origin, count));
-        read(in, "unique keys", this::holdKey);
+        read(in, "unique keys", (key, number) -> holdKey(key, number, false));
     }
 
     private static void read(DataInputStream in, String what, ObjLongConsumer<Label> each) throws IOException {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
@@ -216,11 +217,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     /** Adds a new item that is delayed, has a time to live or a unique key, or goes to a fair queue. Its number is {@link #pushed}. */
-    public void pushTracked(StoredItem item, boolean ready, @Nullable Label uniqueKey) {
+    public void pushTracked(StoredItem item, boolean ready, PushOptions options) {
         ids = ids.from(pushed, context.idEra.tag());
         ledger.pushed(item.extras(), 1);
-        if (uniqueKey != null) {
-            ledger.holdKey(uniqueKey, pushed);
+        if (options.unique().isPresent()) {
+            ledger.holdKey(options.unique().get(), pushed, options.untilDone());
         }
         addTracked(item, ready);
     }

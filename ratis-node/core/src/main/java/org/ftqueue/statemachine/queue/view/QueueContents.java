@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.internal.wire.queue.ItemCodec;
@@ -30,10 +31,10 @@ public final class QueueContents {
     /**
      * A job with its whole body.
      *
-     * @param uniqueKey empty if it has none, or has lost it by a delivery
+     * @param unique    the options of its unique key; none after a delivery
      * @param delivered whether it, or another job of its ordered group, may have been with a worker
      */
-    public record Job(QueuedItem item, Optional<Label> uniqueKey, boolean delivered) {}
+    public record Job(QueuedItem item, PushOptions unique, boolean delivered) {}
 
     public QueueContents(QueueTable queues, QueueView queue, long nowNanos) {
         this.queues = queues;
@@ -66,7 +67,7 @@ public final class QueueContents {
             QueuedItem job = whole(item, reader);
             sink.accept(new Job(
                     job,
-                    Optional.ofNullable(queue.ledger().uniqueKeys().keys().get(item.number())),
+                    queue.ledger().uniqueKeys().ofWaiting(item.number()),
                     mayHaveRun(item)
                             || job.group().filter(begunGroups::contains).isPresent()));
         });

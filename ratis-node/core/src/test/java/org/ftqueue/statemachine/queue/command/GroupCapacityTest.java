@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Fairness;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
@@ -30,7 +31,7 @@ class GroupCapacityTest {
         for (int group = 0; group < 2; group++) {
             assertThat(GroupCapacity.pushRefusal(queue, Label.of(group), 1, 2)).isNull();
             ItemExtras extras = ItemExtras.NONE.withGroup(Label.of(group));
-            queue.pushTracked(StoredItem.of(group, store.add(new byte[1]), 0, 0, extras), true, null);
+            queue.pushTracked(StoredItem.of(group, store.add(new byte[1]), 0, 0, extras), true, PushOptions.NONE);
         }
 
         List<StoredItem> moved = IntStream.of(0, 2, 2, 3)

@@ -8,28 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.ftqueue.api.ItemId;
-import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.QueuedItem;
-import org.ftqueue.api.Reason;
 import org.ftqueue.edge.http.HttpBody;
 import org.ftqueue.edge.http.HttpResponse;
 import org.ftqueue.edge.http.JsonText;
-import org.ftqueue.internal.wire.queue.ItemOps;
-import org.ftqueue.internal.wire.queue.JobOps;
 import org.ftqueue.internal.wire.queue.SqsOps;
 import org.ftqueue.records.JsonValues;
-import org.ftqueue.view.JobView;
 import org.ftqueue.view.ViewJson;
 
-/** Writes the answers of the JSON API. Each method throws a {@link JsonError} for an outcome that was not applied. Thread-safe. */
+/** Writes the answers of the JSON API. Thread-safe. */
 public final class JobAnswers {
     static final Map<String, String> FIELDS = Map.of("Content-Type", "application/json", "Cache-Control", "no-store");
 
     private JobAnswers() {}
 
-    /** Returns the ids of pushed jobs; {@code keyed} says whether the push had an idempotency key. */
+    /** Returns the ids of pushed jobs; {@code keyed} says whether the push had an idempotency key. May throw a {@link JsonError}. */
     public static HttpResponse pushed(Outcome outcome, boolean keyed, Optional<String> warning) {
         List<ItemId> ids = SqsOps.PUSH_JOBS.decodeReply(
                 JsonError.unlessApplied(outcome, keyed).reply());
@@ -45,38 +40,29 @@ public final class JobAnswers {
         });
     }
 
-    /** Returns the JSON of {@code ftq queue status}. */
-    public static HttpResponse status(Outcome outcome) {
-        QueuedItem job =
-                JobOps.STATUS.decodeReply(JsonError.unlessApplied(outcome, true).reply());
-        return answer(200, json -> ViewJson.fields(json, JobView.create().of(job)));
+    static HttpResponse of(Map<String, Object> fields) {
+        return answer(200, json -> ViewJson.fields(json, fields));
     }
 
-    /** Returns the JSON of {@code ftq queue cancel}. The caller has no session, and so no request id. */
-    public static HttpResponse cancelled(Outcome outcome, ItemId id) {
-        Outcome.Applied applied = JsonError.unlessApplied(outcome, true);
-        ItemState was = ItemOps.DELETE
-                .decodeReply(applied.reply())
-                .get(0)
-                .orElseThrow(() -> JsonError.of(
-                        Reason.ITEM_GONE,
-                        "the queue has no job " + id
-                                + "; it is done, cancelled, deleted or in another queue, or the id is wrong"));
+    /** The caller has no session, and so no request id. */
+    static HttpResponse changed(Map<String, Object> fields, Outcome.Applied done) {
+        Map<String, Object> all = new TreeMap<>(fields);
+        all.put("position", done.position());
+        all.put("requestId", Optional.empty());
+        return of(all);
+    }
+
+    /** @param next the parameter {@code from} of the next page; empty at the end */
+    static HttpResponse page(String name, List<Map<String, Object>> rows, Outcome.Applied done, Optional<?> next) {
         return answer(200, json -> {
-            json.writeNumberField("cancelled", was == ItemState.DEAD ? 0 : 1);
-            json.writeArrayFieldStart("items");
-            json.writeStartObject();
-            json.writeStringField("id", id.toString());
-            json.writeStringField("was", was.word());
-            json.writeEndObject();
-            json.writeEndArray();
-            json.writeStringField("position", applied.position().toString());
-            json.writeNullField("requestId");
+            ViewJson.fields(json, Map.of(name, rows));
+            json.writeStringField("position", done.position().toString());
+            JsonText.optional(json, "next", next);
         });
     }
 
     /** Returns the OpenAPI file. */
-    public static HttpResponse description() {
+    static HttpResponse description() {
         HttpBody body = new HttpBody();
         try (InputStream file = Objects.requireNonNull(JobAnswers.class.getResourceAsStream("openapi.json"))) {
             file.transferTo(body);

@@ -15,7 +15,7 @@ public final class JsonError extends RuntimeException {
     private final int status;
     private final String reason;
 
-    /** For status 405, the right method. */
+    /** For status 405, the right methods. */
     private final String allowed;
 
     private JsonError(int status, String reason, String hint, String allowed) {
@@ -45,7 +45,8 @@ public final class JsonError extends RuntimeException {
         int status = switch (reason) {
             case MALFORMED -> 400;
             case ACCESS_DENIED -> 403;
-            case NO_SUCH_QUEUE, NO_SUCH_ITEM, ITEM_GONE -> 404;
+            case NO_SUCH_QUEUE, NO_SUCH_ITEM, ITEM_GONE, NO_SUCH_BATCH -> 404;
+            case BATCH_CLOSED, BATCH_CONFLICT, QUEUE_NOT_EMPTY -> 409;
             case TOO_LARGE -> 413;
             case REQUEST_ID_REUSED -> 422;
             case LIMIT_EXCEEDED, NO_SPACE -> 429;
@@ -55,7 +56,9 @@ public final class JsonError extends RuntimeException {
         return new JsonError(
                 status,
                 reason.name(),
-                reason == Reason.NO_SUCH_QUEUE ? hint + "; 'ftq queue create' creates it" : hint,
+                reason == Reason.NO_SUCH_QUEUE
+                        ? hint + "; 'ftq queue create' or PUT /v1/queues/LABEL creates it"
+                        : hint,
                 "");
     }
 
@@ -75,7 +78,7 @@ public final class JsonError extends RuntimeException {
                 : new JsonError(
                         504,
                         UNKNOWN,
-                        "the cluster did not answer in time, and may have stored the jobs; only a push with an Idempotency-Key is safe to repeat",
+                        "the cluster did not answer in time, and may have executed the request; look before you repeat it, and give a push an Idempotency-Key",
                         "");
     }
 

@@ -115,7 +115,7 @@ final class PushBody {
     }
 
     /** Reports the bytes that the parser's own decoder would replace. Skips a byte-order mark, which files from Windows have. */
-    private static Reader text(HttpRequest request) throws IOException {
+    static Reader text(HttpRequest request) throws IOException {
         PushbackReader text =
                 new PushbackReader(new InputStreamReader(request.body().open(), UTF_8.newDecoder()));
         int first = text.read();

@@ -23,6 +23,7 @@ import org.ftqueue.config.YamlValue.Pair;
 import org.ftqueue.internal.wire.queue.OptionRow;
 import org.ftqueue.internal.wire.queue.SettingTable;
 import org.ftqueue.internal.wire.queue.SettingValues;
+import org.ftqueue.records.SettingWords;
 import org.ftqueue.statemachine.machine.RelayLabel;
 import org.jspecify.annotations.Nullable;
 
@@ -146,8 +147,8 @@ public final class DefinitionsReader {
     private SettingValues settings(Pair queue) {
         int before = mistakes.count();
         Map<String, Object> byName = new HashMap<>();
-        mistakes.fields(queue, QueueKeys.ROWS.keySet(), "maxDeliveries: 5").forEach((key, pair) -> {
-            OptionRow row = Objects.requireNonNull(QueueKeys.ROWS.get(key));
+        mistakes.fields(queue, SettingWords.ROWS.keySet(), "maxDeliveries: 5").forEach((key, pair) -> {
+            OptionRow row = Objects.requireNonNull(SettingWords.ROWS.get(key));
             mistakes.checked(pair, () -> QueueKeys.parse(row, Mistakes.scalar(pair.value())))
                     .ifPresent(value -> byName.put(row.name(), value));
         });

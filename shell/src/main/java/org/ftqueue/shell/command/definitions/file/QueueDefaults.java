@@ -8,7 +8,8 @@ import org.ftqueue.api.Label;
 import org.ftqueue.internal.wire.queue.OptionRow;
 import org.ftqueue.internal.wire.queue.SettingTable;
 import org.ftqueue.internal.wire.queue.SettingValues;
-import org.ftqueue.shell.command.queue.VisibilityTimeout;
+import org.ftqueue.records.SettingWords;
+import org.ftqueue.records.VisibilityTimeout;
 import org.ftqueue.wire.ImportKeys;
 
 /**
@@ -20,7 +21,7 @@ public final class QueueDefaults {
     public static final SettingValues OF_NEW_QUEUE =
             SettingValues.DEFAULT.with(VisibilityTimeout.ROW, VisibilityTimeout.DEFAULT.millis());
 
-    private static final OptionRow FAIR = Objects.requireNonNull(QueueKeys.ROWS.get("fair"));
+    private static final OptionRow FAIR = Objects.requireNonNull(SettingWords.ROWS.get("fair"));
 
     private final Set<String> named = new HashSet<>();
 

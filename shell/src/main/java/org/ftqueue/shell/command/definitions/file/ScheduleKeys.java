@@ -18,8 +18,9 @@ import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.config.YamlValue.Pair;
 import org.ftqueue.internal.text.Durations;
+import org.ftqueue.internal.wire.queue.PushTable;
+import org.ftqueue.records.SettingWords;
 import org.ftqueue.schedule.DueTimes;
-import org.ftqueue.shell.command.queue.RowOptions;
 
 /** Reads and writes the keys of one schedule in a file. Thread-safe. */
 public final class ScheduleKeys {
@@ -34,6 +35,7 @@ public final class ScheduleKeys {
             "itemBase64",
             "unique",
             "uniqueKey",
+            "until",
             "ttl",
             "group",
             "attributes");
@@ -65,6 +67,9 @@ public final class ScheduleKeys {
             keys.put("unique", new Written("true", false));
         } else {
             options.unique().ifPresent(key -> keys.put("uniqueKey", text(key)));
+        }
+        if (options.untilDone()) {
+            keys.put("until", new Written("done", false));
         }
         if (options.ttlMillis() > 0) {
             keys.put("ttl", duration(options.ttlMillis()));
@@ -103,7 +108,9 @@ public final class ScheduleKeys {
         Optional<byte[]> item = mistakes.value(keys.get("item"), Item::of)
                 .or(() -> mistakes.value(keys.get("itemBase64"), Base64.getDecoder()::decode));
         boolean unique =
-                mistakes.value(keys.get("unique"), RowOptions::parseSwitch).orElse(false);
+                mistakes.value(keys.get("unique"), SettingWords::parseSwitch).orElse(false);
+        boolean untilDone =
+                mistakes.value(keys.get("until"), PushTable::isUntilDone).orElse(false);
         PushOptions options = options(keys, mistakes);
         if (mistakes.count() > before || times.isEmpty() || queue.isEmpty() || item.isEmpty()) {
             return Optional.empty();
@@ -115,7 +122,15 @@ public final class ScheduleKeys {
                 throw new IllegalArgumentException(
                         "it has the attributes of a periodic task, which its workers maintain; leave it out");
             }
-            return unique ? schedule.unique() : schedule;
+            ScheduleDefinition keyed = unique ? schedule.unique() : schedule;
+            if (!untilDone) {
+                return keyed;
+            }
+            Label key = keyed.options()
+                    .unique()
+                    .orElseThrow(() -> new IllegalArgumentException("until needs unique or uniqueKey"));
+            return new ScheduleDefinition(
+                    entry.key(), times.get(), queue.get(), item.get(), options.uniqueUntilDone(key));
         });
     }
 

@@ -29,6 +29,7 @@ import org.ftqueue.config.YamlTree;
 import org.ftqueue.config.YamlValue;
 import org.ftqueue.internal.wire.queue.OptionRow;
 import org.ftqueue.internal.wire.queue.SettingTable;
+import org.ftqueue.records.SettingWords;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -221,7 +222,7 @@ class DefinitionsFileTest {
                         .matcher(world.err().lines().findFirst().orElseThrow())
                         .results()
                         .map(MatchResult::group))
-                .containsExactlyElementsOf(QueueKeys.ROWS.values().stream()
+                .containsExactlyElementsOf(SettingWords.ROWS.values().stream()
                         .flatMap(row -> row.flags().stream())
                         .map(OptionRow.Flag::name)
                         .toList());
@@ -230,10 +231,11 @@ class DefinitionsFileTest {
     @Test
     void theSchemaAndTheManualHaveEachKey() throws IOException {
         assertThat(schemaKeys("properties")).isEqualTo(DefinitionsReader.KEYS);
-        assertThat(schemaKeys("definitions", "queue", "properties")).containsExactlyElementsOf(QueueKeys.ROWS.keySet());
+        assertThat(schemaKeys("definitions", "queue", "properties"))
+                .containsExactlyElementsOf(SettingWords.ROWS.keySet());
         assertThat(schemaKeys("definitions", "schedule", "properties")).isEqualTo(ScheduleKeys.KEYS);
         assertThat(Files.readString(Path.of("../ratis-node/docs/reference/definitions.md")))
-                .contains(Stream.concat(QueueKeys.ROWS.keySet().stream(), ScheduleKeys.KEYS.stream())
+                .contains(Stream.concat(SettingWords.ROWS.keySet().stream(), ScheduleKeys.KEYS.stream())
                         .map(key -> "`" + key + "`")
                         .toList());
     }

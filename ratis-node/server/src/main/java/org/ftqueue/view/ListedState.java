@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.queue;
+package org.ftqueue.view;
 
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -6,11 +6,10 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueuedItem;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
+import org.ftqueue.text.Excerpts;
 
 /** A value of {@code queue items --state}: a state of items, or those delayed items that have a failure. */
-enum ListedState {
+public enum ListedState {
     READY,
     LEASED,
     DELAYED,
@@ -20,29 +19,29 @@ enum ListedState {
     CANCELLED;
 
     /** Returns it as it is typed. */
-    String word() {
+    public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the filter that passes these items, and for done and cancelled ones both kinds; see {@link #has}. */
-    ItemFilter filter() {
+    public ItemFilter filter() {
         return this == RETRYING
                 ? ItemFilter.ALL.retrying()
                 : ItemFilter.ALL.in(isKept() ? ItemState.DONE : ItemState.valueOf(name()));
     }
 
     /** Returns whether an item that has passed the {@link #filter} is in this state. */
-    boolean has(QueuedItem item) {
+    public boolean has(QueuedItem item) {
         return item.cancelled() == (this == CANCELLED);
     }
 
     /** Returns whether a queue has such items only with {@code --keep-done}. */
-    boolean isKept() {
+    public boolean isKept() {
         return this == DONE || this == CANCELLED;
     }
 
     /** Returns how many such items a queue has at most. */
-    long mostIn(QueueDetails queue) {
+    public long mostIn(QueueDetails queue) {
         return switch (this) {
             case READY -> queue.summary().size();
             case LEASED -> queue.leased();
@@ -52,15 +51,12 @@ enum ListedState {
         };
     }
 
-    /** Reads the value of the option, in any case. */
-    static final class Word implements ITypeConverter<ListedState> {
-        @Override
-        public ListedState convert(String word) {
-            return Stream.of(values())
-                    .filter(state -> state.word().equalsIgnoreCase(word))
-                    .findFirst()
-                    .orElseThrow(() -> new TypeConversionException("'" + word
-                            + "' is not a state; use ready, leased, delayed, retrying, dead, done or cancelled"));
-        }
+    /** Reads a word in any case; throws {@link IllegalArgumentException} for another text. */
+    public static ListedState parse(String word) {
+        return Stream.of(values())
+                .filter(state -> state.word().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(Excerpts.quote(word)
+                        + " is not a state; use ready, leased, delayed, retrying, dead, done or cancelled"));
     }
 }
