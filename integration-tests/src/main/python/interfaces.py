@@ -26,6 +26,9 @@ class Request:
         self.count, self.batch = int(count), int(batch)
         self.database = f"postgresql://postgres@127.0.0.1:{port}/{database}"
 
+    def options(self, tenant: str, body: str) -> dict[str, Any]:
+        return {"group": tenant} if self.operation == "PUSH_TENANTS" else {"unique": body, "until": "done"}
+
     def batches(self) -> Iterator[list[list[str]]]:
         """Yields the tenant and the body of each job."""
         for first in range(0, self.count, self.batch):
@@ -63,11 +66,11 @@ class Blocking:
             case "PUSH" | "PUSH_ONE":
                 for batch in request.batches():
                     done = client.push(request.queue, *(body for _, body in batch)).ready
-            case "PUSH_TENANTS":
+            case "PUSH_TENANTS" | "PUSH_UNIQUE":
                 for batch in request.batches():
                     with client.transaction() as transaction:
                         for tenant, body in batch:
-                            transaction.push(request.queue, body, group=tenant)
+                            transaction.push(request.queue, body, **request.options(tenant, body))
                     done += len(batch)
             case "TAKE":
                 while done < request.count:
@@ -121,11 +124,11 @@ class Async:
             case "PUSH" | "PUSH_ONE":
                 for batch in request.batches():
                     done = (await client.push(request.queue, *(body for _, body in batch))).ready
-            case "PUSH_TENANTS":
+            case "PUSH_TENANTS" | "PUSH_UNIQUE":
                 for batch in request.batches():
                     async with client.transaction() as transaction:
                         for tenant, body in batch:
-                            transaction.push(request.queue, body, group=tenant)
+                            transaction.push(request.queue, body, **request.options(tenant, body))
                     done += len(batch)
             case "TAKE":
                 while done < request.count:

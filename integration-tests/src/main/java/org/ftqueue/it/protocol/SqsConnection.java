@@ -35,6 +35,11 @@ public final class SqsConnection implements AutoCloseable {
     }
 
     /** Begins to close the connection, which fails a request in flight. */
+    /** Reads from the JSON API. */
+    public CompletableFuture<HttpConnection.Response> get(String target) {
+        return connection.send("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    }
+
     @Override
     public void close() {
         connection.close();

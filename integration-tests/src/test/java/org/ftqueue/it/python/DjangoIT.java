@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.PageBlocks;
 import org.ftqueue.it.process.DatabaseServer;
 import org.ftqueue.it.process.Distribution;
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Django 6 on real nodes and databases. The system property {@code ftq.django} names an interpreter that has it. */
 class DjangoIT {
@@ -67,11 +71,31 @@ class DjangoIT {
             shell.set("DJANGO_SETTINGS_MODULE", "tests.django_tasks.settings");
             shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
 
-            assertThat(shell.run(PYTHON
-                            + " -B -m unittest tests.django_tasks.test_backend tests.django_tasks.test_released"
-                            + " tests.django_tasks.test_enqueue tests.django_tasks.test_traces"))
+            assertThat(
+                            shell.run(
+                                    PYTHON
+                                            + " -B -m unittest tests.django_tasks.test_backend tests.django_tasks.test_released"
+                                            + " tests.django_tasks.test_enqueue tests.django_tasks.test_traces tests.django_tasks.test_many"))
                     .endsWith("\nOK\n")
                     .doesNotContain("Ran 0 tests");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "django test --parallel 2 tests.django_project",
+                "pytest -p no:cacheprovider --pyargs tests.django_project"
+            })
+    void theTestsOfAProjectLeaveTheClusterAlone(String runner) throws Exception {
+        TestCluster cluster = emptied(SharedCluster.ONE_NODE);
+        try (ShellSession shell = new ShellSession(directory, cluster.addresses());
+                FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()))) {
+            shell.set("DJANGO_SETTINGS_MODULE", "tests.django_project.settings");
+            shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
+
+            assertThat(shell.run(PYTHON + " -B -m " + runner)).containsAnyOf("Ran 23 tests", "23 passed");
+            assertThat(client.listDetails("*", 0, 10).join().queues()).isEmpty();
         }
     }
 

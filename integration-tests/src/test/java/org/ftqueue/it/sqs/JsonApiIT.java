@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
@@ -45,12 +47,13 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.ftqueue.records.SettingWords;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Push, status and cancel as JSON, at the nodes and at a gateway. */
+/** The JSON API, at the nodes and at a gateway. */
 class JsonApiIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.on(SharedCluster.THREE_NODES);
@@ -60,7 +63,8 @@ class JsonApiIT {
     private static final String JOB = "{\"item\":\"a\"}";
 
     private final String queue = SqsTestQueue.newName();
-    private final String jobs = "/v1/queues/" + queue + "/jobs";
+    private final String path = "/v1/queues/" + queue;
+    private final String jobs = path + "/jobs";
     private InProcessFtq ftq;
     private JsonCaller api;
 
@@ -172,7 +176,19 @@ class JsonApiIT {
         api.post(jobs, JOB, "Origin", "http://localhost").isError(403, "ACCESS_DENIED", "web browsers");
         api.post("/v1/queues/a%2Fb+%C3%A4/jobs", JOB).isError(404, "NO_SUCH_QUEUE", "'a/b+ä'");
         api.post("/v1/jobs", JOB).isError(404, "MALFORMED", "POST /v1/queues/LABEL/jobs");
-        api.get(jobs).isError(405, "MALFORMED", "POST");
+        api.put(jobs, JOB).isError(405, "MALFORMED", "POST, GET");
+        api.get(jobs + "?status=dead").isError(400, "MALFORMED", "state, group, match, count, from");
+        api.get(jobs + "?state=failed").isError(400, "MALFORMED", "'failed' is not a state");
+        api.get(jobs + "?count=-1").isError(400, "MALFORMED", "count is a whole number");
+        api.post(path + "/purge", "{\"group\":\"a\"}").isError(400, "MALFORMED", "unknown name 'group'");
+        api.post(path + "/purge?group=a", "").isError(400, "MALFORMED", "no query parameters");
+        api.put(path, "{\"concurrency\":4}").isError(400, "MALFORMED", "maxLeased");
+        api.put(path, "{\"maxLeased\":0}").isError(400, "MALFORMED", "maxLeased: 0 would mean no limit");
+        api.put(path, "{\"deadLetters\":\"none\"}").isError(400, "MALFORMED", "to retry forever");
+        api.put(path, "[]").isError(400, "MALFORMED", "the body is an object");
+        api.put("/v1/batches/b", "{}").isError(400, "MALFORMED", "followUp");
+        api.get("/v1/batches/" + queue).isError(404, "NO_SUCH_BATCH", queue);
+        api.post(jobs, "{\"item\":\"a\",\"until\":\"done\"}").isError(400, "MALFORMED", "give the key");
         api.get(jobs + "/undefined").isError(400, "MALFORMED", "3-1042");
         api.get(jobs + "/1-1?wait=2m").isError(400, "MALFORMED", "wait: the limit is 60s");
         api.get(jobs + "/99999999-1?wait=60s").isError(404, "NO_SUCH_ITEM", "99999999-1");
@@ -238,12 +254,142 @@ class JsonApiIT {
         return job;
     }
 
-    private Set<?> described(String schema) {
-        Map<?, ?> part = api.get("/v1/openapi.json").json(200);
-        for (String name : List.of("components", "schemas", schema, "properties")) {
-            part = (Map<?, ?>) part.get(name);
+    private Set<Object> described(String schema) {
+        Map<?, ?> components = (Map<?, ?>) api.get("/v1/openapi.json").json(200).get("components");
+        Map<?, ?> part = (Map<?, ?>) ((Map<?, ?>) components.get("schemas")).get(schema);
+        if (!(part.get("allOf") instanceof List<?> parts)) {
+            return new HashSet<>(((Map<?, ?>) part.get("properties")).keySet());
         }
-        return part.keySet();
+        Set<Object> names = described("Listed" + schema);
+        names.addAll(((Map<?, ?>) ((Map<?, ?>) parts.get(1)).get("properties")).keySet());
+        return names;
+    }
+
+    private Map<?, ?> printed(String... words) {
+        return Json.object(ftq.done(
+                Stream.concat(Stream.of(words), Stream.of("-o", "json")).toArray(String[]::new)));
+    }
+
+    /** Compares the names with those of the OpenAPI file, and the values that do not change between two reads. */
+    private void assertSame(Map<?, ?> answer, String schema, Map<?, ?> printed) {
+        assertThat(answer.keySet()).isEqualTo(printed.keySet()).isEqualTo(described(schema));
+        answer.forEach((name, value) -> {
+            if (!name.toString()
+                    .matches("position|requestId|diagnosis|(oldestReady|left|drain)Millis|.*PerSecond|waiting")) {
+                assertThat(value).as("%s of %s", name, schema).isEqualTo(printed.get(name));
+            }
+        });
+    }
+
+    private static Map<?, ?> first(Map<?, ?> page, String rows) {
+        return (Map<?, ?>) ((List<?>) page.get(rows)).get(0);
+    }
+
+    @Test
+    void aQueueIsSteeredWithTheJsonOfItsCommands() {
+        String other = queue + "-new";
+        Map<?, ?> created = api.put("/v1/queues/" + other, """
+                {"maxLeased": 4, "rate": "5/s", "maxDeliveries": "none", "maxBytes": "1MiB", "visibilityTimeout": "5s", "fair": null}""").json(200);
+        assertSame(created, "Queue", printed("queue", "show", other));
+        assertThat(Stream.of("maxLeased", "rate", "maxBytes", "visibilityTimeoutMillis")
+                        .map(name -> (Object) created.get(name)))
+                .containsExactly("4", "5/s", "1048576", "5000");
+        assertThat(api.put("/v1/queues/" + other, "").json(200).get("maxLeased"))
+                .isEqualTo("4");
+        assertThat(described("Settings")).isEqualTo(SettingWords.ROWS.keySet());
+
+        Map<?, ?> page = api.get("/v1/queues?count=1&match=" + queue + "*").json(200);
+        assertSame(first(page, "queues"), "ListedQueue", first(printed("queue", "list", queue), "queues"));
+        page = api.get("/v1/queues?match=" + queue + "*&from=" + page.get("next"))
+                .json(200);
+        assertThat(List.of(first(page, "queues").get("label"), page.get("next")))
+                .isEqualTo(List.of(other, "null"));
+
+        for (String verb : List.of("pause", "resume")) {
+            assertSame(api.post(path + "/" + verb, "{}").json(200), "Pause", printed("queue", verb, other));
+        }
+        api.post(jobs, many(2));
+        ftq.done("queue", "push", other, "a", "b");
+        assertSame(api.post(path + "/purge", "").json(200), "Purge", printed("queue", "purge", other, "--yes"));
+        assertThat(size()).isZero();
+    }
+
+    @Test
+    void deadLettersAreListedAndRetried() {
+        List<String> ids = api.post(jobs, many(3)).ids();
+        FtqClient client = client();
+        for (int i = 0; i < 2; i++) {
+            client.submit(new QueueCommand.Reject(take(client))).join();
+        }
+
+        Map<?, ?> page = api.get(jobs + "?state=dead&count=1").json(200);
+        assertThat(page.keySet()).isEqualTo(described("JobPage"));
+        assertSame(first(page, "items"), "Job", first(printed("queue", "items", queue, "--state", "dead"), "items"));
+        assertThat(first(api.get(jobs + "?state=dead&from=" + page.get("next")).json(200), "items")
+                        .get("id"))
+                .isEqualTo(ids.get(1));
+
+        Map<?, ?> retried = api.post(jobs + "/" + ids.get(0) + "/retry", "").json(200);
+        assertThat(retried.keySet())
+                .isEqualTo(printed("queue", "retry", queue, ids.get(1)).keySet())
+                .isEqualTo(described("Retry"));
+        assertThat(retried.get("items")).isEqualTo(List.of(Map.of("id", ids.get(0), "was", "dead")));
+        assertThat(size()).isEqualTo(3);
+    }
+
+    @Test
+    void aBatchPushesItsFollowUp() {
+        String batch = "/v1/batches/" + queue;
+        String opening = "{\"followUp\": {\"queue\": \"" + queue + "\", \"item\": \"last\"}, \"within\": \"1h\"}";
+        String member = "{\"item\": \"a\", \"batch\": \"" + queue + "\"}";
+        api.post(jobs, member).isError(404, "NO_SUCH_BATCH", queue);
+        assertThat(api.put(batch, opening).json(200).get("changed")).isEqualTo("true");
+        assertSame(
+                api.put(batch, opening).json(200),
+                "BatchChange",
+                printed("batch", "open", queue, "--then", queue, "last", "--within", "1h"));
+        api.put(batch, opening.replace("last", "other")).isError(409, "BATCH_CONFLICT", queue);
+        assertThat(api.post(jobs, member, KEY, "k").ids())
+                .isEqualTo(api.post(jobs, member, KEY, "k").ids());
+        api.post(batch + "/close", "").json(200);
+        api.post(jobs, member).isError(409, "BATCH_CLOSED", queue);
+        var end = api.send("GET", batch + "?wait=60s", new byte[0]);
+
+        FtqClient client = client();
+        client.submit(new QueueCommand.Acknowledge(take(client))).join();
+
+        assertSame(end.join().json(200), "Batch", printed("batch", "show", queue));
+        assertThat(ftq.done("queue", "pop", queue)).isEqualTo("last\n");
+    }
+
+    @Test
+    void aRecordReplacesAJobOrKeepsItsKeyUntilDone() {
+        String lasting = "{\"item\": \"old\", \"unique\": \"k\", \"until\": \"done\"}";
+        List<String> ids = api.post(jobs, lasting).ids();
+        assertThat(api.post(jobs, "{\"item\": \"new\", \"unique\": \"k\", \"replace\": true}")
+                        .ids())
+                .isEqualTo(ids);
+        take(client());
+
+        assertThat(api.post(jobs, lasting).ids()).isEqualTo(ids);
+        assertThat(printed("queue", "push", queue, "x", "--unique", "k", "--until", "done")
+                        .get("ids"))
+                .isEqualTo(ids);
+        assertThat(api.get(jobs + "/" + ids.get(0)).json(200).get("item")).isEqualTo("new");
+    }
+
+    @Test
+    void theModuleForNodeSteersAQueueAndLeavesItAloneInATest(@TempDir Path home) throws Exception {
+        Path script = Path.of("src/test/route/steer.mjs").toAbsolutePath();
+        try (SqsPrograms programs = new SqsPrograms(home, api.endpoint())) {
+            programs.set("NODE_ENV", "test");
+            programs.set("FTQ_API", "");
+            assertThat(programs.start("node", script, queue).finish()).contains("{\"sent\":6}");
+
+            programs.set("FTQ_API", api.endpoint());
+            assertThat(programs.start("node", script, queue).finish())
+                    .contains("{\"listed\":150,\"size\":151,\"paused\":true,\"pending\":150,", "\"purged\":151");
+        }
     }
 
     @Test

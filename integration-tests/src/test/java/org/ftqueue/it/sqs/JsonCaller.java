@@ -35,6 +35,10 @@ record JsonCaller(HttpClient http, URI endpoint) {
         return send("POST", path, body.getBytes(UTF_8), headers).join();
     }
 
+    Answer put(String path, String body, String... headers) {
+        return send("PUT", path, body.getBytes(UTF_8), headers).join();
+    }
+
     Answer get(String path, String... headers) {
         return send("GET", path, new byte[0], headers).join();
     }

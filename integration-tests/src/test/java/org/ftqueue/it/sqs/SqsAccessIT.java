@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -155,6 +156,13 @@ class SqsAccessIT {
         api.post("/v1/queues/other/jobs", job, web).isError(403, "ACCESS_DENIED", "push");
         api.get(jobs + "/" + id + "?wait=60s", web).isError(403, "ACCESS_DENIED", "read");
         api.post(jobs + "/" + id + "/cancel", "", web).isError(403, "ACCESS_DENIED", "manage");
+        for (String change : List.of("/pause", "/resume", "/purge", "/jobs/" + id + "/retry")) {
+            api.post("/v1/queues/json" + change, "", web).isError(403, "ACCESS_DENIED", "manage");
+        }
+        api.get(jobs, web).isError(403, "ACCESS_DENIED", "read");
+        api.get("/v1/queues/json", web).isError(403, "ACCESS_DENIED", "read");
+        api.put("/v1/queues/json", "{\"maxLeased\": 1}", web).isError(403, "ACCESS_DENIED", "json");
+        assertThat(api.get("/v1/queues", staff).text()).containsOnlyOnce("\"label\"");
         assertThat(api.get(jobs + "/" + id, staff).status()).isEqualTo(200);
         assertThat(api.post(jobs + "/" + id + "/cancel", "", staff).status()).isEqualTo(200);
     }

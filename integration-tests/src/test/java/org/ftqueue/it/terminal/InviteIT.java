@@ -187,6 +187,32 @@ class InviteIT {
     }
 
     @Test
+    void aDeniedWorkerNamesTheGrantThatLetsItWork() throws Exception {
+        UserEnvironment site = invited("newcomer --role worker --queues newcomer.*");
+        String grant = "access grant newcomer read,push,take,declare default";
+        Path script = Files.writeString(home.resolve("site_tasks.py"), """
+                import ftqueue, sys
+                tasks = ftqueue.Tasks()
+                tasks.task(name="nothing")(lambda: None)
+                try:
+                    tasks.work(until_empty=True)
+                except ftqueue.RejectedError as error:
+                    assert str(error).endswith("; run: ftq " + sys.argv[1]), error
+                else:
+                    assert sys.argv[1] == "granted"
+                """);
+
+        runToItsEnd(Python.withSources().command(script.toString(), grant), site);
+        assertThat(new InProcessFtq(site)
+                        .run("work", "default", "--until-empty", "--", "true")
+                        .err())
+                .contains(grant);
+        admin.done(grant.split(" ", -1));
+
+        runToItsEnd(Python.withSources().command(script.toString(), "granted"), site);
+    }
+
+    @Test
     void aPythonWorkerDeclaresItsTasksAndPushesInOnce() throws Exception {
         Path script = Files.writeString(home.resolve("tasks.py"), TASKS);
         admin.done("-e", "queue create py.receipts; queue set py.receipts --keep-done 24h");

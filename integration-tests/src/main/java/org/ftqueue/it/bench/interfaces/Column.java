@@ -37,9 +37,11 @@ enum Column {
         return switch (this) {
             case JAVA -> true;
             case PYTHON, ASYNC -> !Set.of(SEND, READ).contains(operation);
-            case FTQ -> operation != ONCE;
-            case JSON -> Set.of(PUSH, PUSH_ONE, PUSH_TENANTS).contains(operation);
-            case GRPC -> !Set.of(WORK, ONCE, RELAY).contains(operation);
+            case FTQ -> operation != ONCE && operation != Operation.PUSH_UNIQUE;
+            case JSON ->
+                Set.of(PUSH, PUSH_ONE, PUSH_TENANTS, Operation.PUSH_UNIQUE, Operation.LIST)
+                        .contains(operation);
+            case GRPC -> !Set.of(WORK, ONCE, RELAY, Operation.PUSH_UNIQUE).contains(operation);
             case SQS -> Set.of(PUSH, PUSH_ONE, PUSH_TENANTS, TAKE).contains(operation);
         };
     }

@@ -62,7 +62,8 @@ final class GrpcCalls implements Calls {
             case STEPS -> steps(request, queue);
             case SEND -> send(request);
             case READ -> read(request);
-            case WORK, ONCE, RELAY -> throw new IllegalArgumentException("gRPC has no " + request.operation());
+            case WORK, ONCE, RELAY, PUSH_UNIQUE ->
+                throw new IllegalArgumentException("this client has no " + request.operation());
         };
     }
 

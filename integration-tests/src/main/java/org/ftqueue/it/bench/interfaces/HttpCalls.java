@@ -23,6 +23,9 @@ final class HttpCalls implements AutoCloseable {
     }
 
     long json(Request request) throws IOException {
+        if (request.operation() == Operation.LIST) {
+            return list(request);
+        }
         long pushed = 0;
         for (List<Job> batch : Job.batches(request, request.batch())) {
             String records = batch.stream()
@@ -37,6 +40,20 @@ final class HttpCalls implements AutoCloseable {
             pushed += ids.size();
         }
         return pushed;
+    }
+
+    private long list(Request request) throws IOException {
+        long listed = 0;
+        for (List<String> next = List.of(""); !next.isEmpty(); ) {
+            String from = next.get(0).isEmpty() ? "" : "&from=" + next.get(0);
+            String page = connection
+                    .get("/v1/queues/" + request.queue() + "/jobs?count=1000" + from)
+                    .join()
+                    .orThrow();
+            listed += strings(page, "item").size();
+            next = strings("{" + page.substring(page.lastIndexOf("\"next\":")), "next");
+        }
+        return listed;
     }
 
     long sqs(Request request) throws IOException {
@@ -71,7 +88,10 @@ final class HttpCalls implements AutoCloseable {
 
     private static String fields(Request request, Job job, String body, String tenant) {
         return field(body, job.body())
-                + (request.operation() == Operation.PUSH_TENANTS ? "," + field(tenant, job.tenant()) : "");
+                + (request.operation() == Operation.PUSH_TENANTS ? "," + field(tenant, job.tenant()) : "")
+                + (request.operation() == Operation.PUSH_UNIQUE
+                        ? "," + field("unique", job.body()) + "," + field("until", "done")
+                        : "");
     }
 
     private static String field(String name, String value) {

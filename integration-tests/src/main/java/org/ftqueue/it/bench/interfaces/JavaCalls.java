@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.Item;
@@ -57,7 +58,8 @@ final class JavaCalls implements Calls {
         QueueRef queue = QueueRef.of(Label.of(request.queue()));
         return switch (request.operation()) {
             case PUSH, PUSH_ONE -> push(request, queue);
-            case PUSH_TENANTS -> pushForTenants(request, queue);
+            case PUSH_TENANTS -> pushEach(request, queue, job -> PushOptions.NONE.inGroup(Label.of(job.tenant())));
+            case PUSH_UNIQUE -> pushEach(request, queue, job -> PushOptions.NONE.uniqueUntilDone(Label.of(job.body())));
             case TAKE -> take(request, queue);
             case WORK -> work(request, Request.PARALLEL, item -> {});
             case LIST, EXPORT -> list(request, queue);
@@ -105,11 +107,11 @@ final class JavaCalls implements Calls {
         return ready;
     }
 
-    private long pushForTenants(Request request, QueueRef queue) {
+    private long pushEach(Request request, QueueRef queue, Function<Job, PushOptions> options) {
         for (List<Job> batch : Job.batches(request, request.batch())) {
             Transaction pushes = client.transaction();
             for (Job job : batch) {
-                pushes.push(queue, List.of(Item.of(job.body())), PushOptions.NONE.inGroup(Label.of(job.tenant())));
+                pushes.push(queue, List.of(Item.of(job.body())), options.apply(job));
             }
             pushes.commit().join();
         }

@@ -8,6 +8,8 @@ enum Operation {
     PUSH_ONE,
     /** Pushes the jobs in batches, each job with its own tenant. */
     PUSH_TENANTS,
+    /** Pushes the jobs in batches, each job with its body as a unique key until done. */
+    PUSH_UNIQUE,
     /** Takes a batch and acknowledges it, until all jobs are done. */
     TAKE,
     /** Runs a worker with {@link Request#PARALLEL} empty handlers. */

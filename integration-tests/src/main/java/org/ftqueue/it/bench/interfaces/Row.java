@@ -15,6 +15,7 @@ record Row(String subject, Operation operation, Servers servers, Size size) {
     static final List<Row> ALL = Stream.of(
                     rows("push", Operation.PUSH, Servers.NODE, Size.values()),
                     rows("push-one", Operation.PUSH_ONE, Servers.NODE, Size.values()),
+                    rows("push-unique", Operation.PUSH_UNIQUE, Servers.NODE, Size.SMALL),
                     rows("take", Operation.TAKE, Servers.NODE, Size.values()),
                     rows("worker", Operation.WORK, Servers.NODE, Size.values()),
                     rows("list", Operation.LIST, Servers.NODE, Size.values()),

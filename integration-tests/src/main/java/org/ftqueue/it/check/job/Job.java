@@ -59,6 +59,9 @@ final class Job {
     long arrivedAt;
 
     Optional<String> uniqueKey = Optional.empty();
+    /** Whether it keeps that key at its first delivery. */
+    boolean untilDone;
+
     Optional<Batch> memberOf = Optional.empty();
     Optional<Batch> followUpOf = Optional.empty();
 

@@ -90,9 +90,11 @@ final class JobModel {
         return Optional.ofNullable(batches.get(name));
     }
 
-    /** Returns the job that waits with the unique key of a push. */
+    /** Returns the job that stands for a push with a unique key. */
     Optional<Job> waitingFor(Push push) {
-        return push.job().unique().map(queue(push.queue()).waiting::get);
+        JobQueue queue = queue(push.queue());
+        Optional<String> key = push.job().unique();
+        return key.filter(any -> push.job().untilDone()).map(queue.begun::get).or(() -> key.map(queue.waiting::get));
     }
 
     /** Applies one delivery of a take. */
@@ -232,6 +234,7 @@ final class JobModel {
             join(job, push.job().batch());
             change(job, push.delayMillis() > 0 ? State.DELAYED : State.READY);
             job.uniqueKey = push.job().unique();
+            job.untilDone = push.job().untilDone();
             job.uniqueKey.ifPresent(key -> queue.waiting.put(key, job));
         }
     }
@@ -297,7 +300,14 @@ final class JobModel {
             tenant.waitingSince = ++step;
         }
         if (state != State.READY && state != State.DELAYED) {
-            job.uniqueKey.ifPresent(key -> tenant.queue.waiting.remove(key, job));
+            job.uniqueKey.ifPresent(key -> {
+                if (tenant.queue.waiting.remove(key, job) && job.untilDone) {
+                    tenant.queue.begun.put(key, job);
+                }
+                if (!state.isInQueue()) {
+                    tenant.queue.begun.remove(key, job);
+                }
+            });
         }
         if (state.isInQueue() && !job.state.isInQueue()) {
             job.arrivedAt = ++step;

@@ -17,6 +17,9 @@ final class JobQueue {
     /** The jobs that wait for their first delivery, by their unique keys. */
     final Map<String, Job> waiting = new HashMap<>();
 
+    /** The jobs that have begun and keep their unique keys. */
+    final Map<String, Job> begun = new HashMap<>();
+
     /** The oldest first. */
     final Set<Job> deadLetters = new LinkedHashSet<>();
 

@@ -6,11 +6,12 @@ import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkEvent;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 
-/** A push is merged exactly while a job with its key waits for its first attempt. Such pushes are in no transaction, and ask for ids. */
+/** A push is merged exactly while a job with its key waits for its first attempt, or keeps it until done. Such pushes are in no transaction, and ask for ids. */
 final class UniqueKeyClaim extends Claim {
     private static final String MERGED = "pushes whose key was taken";
     private static final String REPLACED = "replaced bodies";
     private static final String DURING_RUN = "pushes while the job of their key ran";
+    private static final String BY_BEGUN = "pushes whose key a begun job had kept";
 
     UniqueKeyClaim(JobModel model) {
         super(model, "Each unique key had at most one waiting job", MERGED, REPLACED, DURING_RUN);
@@ -40,6 +41,8 @@ final class UniqueKeyClaim extends Claim {
             violated(event, "a second job waits beside " + waiting.get());
         } else if (!model.job(stored.ids().get(0)).equals(waiting)) {
             violated(event, "the id is not that of " + waiting.get());
+        } else if (model.queue(push.queue()).begun.containsValue(waiting.get())) {
+            count(BY_BEGUN);
         } else {
             count(push.job().replace() ? REPLACED : MERGED);
         }

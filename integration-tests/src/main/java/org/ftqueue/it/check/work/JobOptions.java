@@ -7,15 +7,19 @@ import java.util.Optional;
  *
  * @param replace whether an item that waits with the unique key gets the new value
  */
-public record JobOptions(Optional<String> batch, Optional<String> unique, boolean replace) {
-    public static final JobOptions NONE = new JobOptions(Optional.empty(), Optional.empty(), false);
+public record JobOptions(Optional<String> batch, Optional<String> unique, boolean replace, boolean untilDone) {
+    public static final JobOptions NONE = new JobOptions(Optional.empty(), Optional.empty(), false, false);
 
     public JobOptions inBatch(String name) {
-        return new JobOptions(Optional.of(name), unique, replace);
+        return new JobOptions(Optional.of(name), unique, replace, untilDone);
     }
 
     public JobOptions uniqueBy(String key, boolean replacing) {
-        return new JobOptions(batch, Optional.of(key), replacing);
+        return new JobOptions(batch, Optional.of(key), replacing, false);
+    }
+
+    public JobOptions uniqueUntilDone(String key) {
+        return new JobOptions(batch, Optional.of(key), false, true);
     }
 
     /** Returns its words in a history, each after a blank. */
@@ -23,6 +27,7 @@ public record JobOptions(Optional<String> batch, Optional<String> unique, boolea
     public String toString() {
         return batch.map(name -> " batch " + name).orElse("")
                 + unique.map(key -> " unique " + key).orElse("")
-                + (replace ? " replace" : "");
+                + (replace ? " replace" : "")
+                + (untilDone ? " until-done" : "");
     }
 }

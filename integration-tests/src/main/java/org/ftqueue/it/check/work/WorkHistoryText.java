@@ -140,7 +140,11 @@ public final class WorkHistoryText {
                         option(words, "key"),
                         option(words, "group"),
                         forIds,
-                        new JobOptions(option(words, "batch"), option(words, "unique"), text.contains(" replace")));
+                        new JobOptions(
+                                option(words, "batch"),
+                                option(words, "unique"),
+                                text.contains(" replace"),
+                                text.contains(" until-done")));
             case "take" ->
                 new Take(EventLine.numbers(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3]), forIds);
             case "ack" ->

@@ -26,6 +26,7 @@ public final class JobLoad implements AutoCloseable {
 
     private final Supplier<FtqClient> connections;
     private final WorkRecorder recorder;
+    private final boolean newestLevel;
     private final JobClient client;
     private final JobQueues queues;
     private final List<Script> scripts = new ArrayList<>();
@@ -43,6 +44,7 @@ public final class JobLoad implements AutoCloseable {
             boolean newestLevel) {
         this.connections = connections;
         this.recorder = recorder;
+        this.newestLevel = newestLevel;
         this.client = new JobClient(connections.get(), recorder);
         this.queues = JobQueues.create(creator, client, newestLevel);
         scripts.add(new StandingJobs(client, queues));
@@ -75,8 +77,8 @@ public final class JobLoad implements AutoCloseable {
         Seen<ItemId> ids = new Seen<>();
         Seen<String> batches = new Seen<>();
         List<UserThreads.User> users = new ArrayList<>(List.of(
-                new JobProducer(clients.get(), queues, ids, batches),
-                new JobProducer(clients.get(), queues, ids, batches),
+                new JobProducer(clients.get(), queues, ids, batches, newestLevel),
+                new JobProducer(clients.get(), queues, ids, batches, newestLevel),
                 new JobWorker(clients.get(), queues, ids, wait),
                 new JobWorker(clients.get(), queues, ids, wait),
                 new JobOperator(clients.get(), queues, ids, batches)));

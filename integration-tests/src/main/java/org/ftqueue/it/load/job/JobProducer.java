@@ -25,10 +25,12 @@ final class JobProducer implements UserThreads.User {
     private final JobQueues queues;
     private final Seen<ItemId> ids;
     private final Seen<String> batches;
+    private final boolean keysCanLast;
     private final Map<Integer, Long> ready = new HashMap<>();
     private Optional<OpenBatch> current = Optional.empty();
 
-    JobProducer(JobClient client, JobQueues queues, Seen<ItemId> ids, Seen<String> batches) {
+    JobProducer(JobClient client, JobQueues queues, Seen<ItemId> ids, Seen<String> batches, boolean keysCanLast) {
+        this.keysCanLast = keysCanLast;
         this.client = client;
         this.queues = queues;
         this.ids = ids;
@@ -62,11 +64,18 @@ final class JobProducer implements UserThreads.User {
                 unique ? 1 : 1 + random.nextInt(4),
                 random.nextInt(8) == 0 ? 1 + random.nextInt(LONGEST_DELAY_MILLIS) : 0,
                 queues.anyGroup(queue, random),
-                unique ? options.uniqueBy("k" + random.nextInt(UNIQUE_KEYS), random.nextBoolean()) : options);
+                unique ? withKey(options, random) : options);
         if (client.attempt(push).orElse(null) instanceof Result.Stored stored && stored.ready() >= 0) {
             ready.put(queue, stored.ready());
             ids.add(stored.ids().get(0));
         }
+    }
+
+    private JobOptions withKey(JobOptions options, SplittableRandom random) {
+        String key = "k" + random.nextInt(UNIQUE_KEYS);
+        return keysCanLast && random.nextInt(3) == 0
+                ? options.uniqueUntilDone(key)
+                : options.uniqueBy(key, random.nextBoolean());
     }
 
     /** Closes the current batch. */

@@ -149,7 +149,9 @@ final class JobTranslation {
         PushOptions options = job.batch().map(Label::of).map(others::inBatch).orElse(others);
         return job.unique()
                 .map(Label::of)
-                .map(key -> job.replace() ? options.replacing(key) : options.uniqueBy(key))
+                .map(key -> job.untilDone()
+                        ? options.uniqueUntilDone(key)
+                        : job.replace() ? options.replacing(key) : options.uniqueBy(key))
                 .orElse(options);
     }
 

@@ -110,6 +110,19 @@ class JobChecksTest {
     }
 
     @Test
+    void aKeyUntilDoneIsTakenUntilItsJobLeaves() {
+        Example example = new Example(KEYS, """
+                push 1 5 unique k until-done ids = 1 ids 1-0
+                take 1 1 900 ids = [1-0-1:5:1-0]
+                push 1 6 unique k until-done ids = -1 ids 1-0
+                ack 1-0-1 = 0
+                push 1 7 unique k until-done ids = 1 ids 1-1
+                """);
+        example.assertBrokenBy("-1 ids 1-0", "1 ids 1-2", "a second job waits");
+        example.assertBrokenBy("1 ids 1-1", "-1 ids 1-0", "no job waited");
+    }
+
+    @Test
     void aKeyIsTakenUntilTheFirstDelivery() {
         Example example = new Example(KEYS, """
                 push 1 5 unique k ids = 1 ids 1-0
