@@ -56,24 +56,14 @@ async def call_async(
 
 
 @contextmanager
-def in_memory(tasks: Tasks | None = None, *, twice: bool = False, interrupt_after: Interrupts = False) -> Iterator[MemoryJobs]:
-    """Keeps the jobs that are enqueued during the block, in any thread, until the test calls `run`. Options are as in `call`.
-
-    Without `tasks`, these are the jobs of Django's backends.
-    """
-    faults = Faults(twice, interrupt_after)
-    if tasks is None:
-        from .django import _memory
-
-        with _memory.fresh(faults) as jobs:
-            yield jobs
-    elif not isinstance(tasks, Tasks):
-        raise TypeError(f"in_memory takes a Tasks, not a {type(tasks).__name__}; in Django, give no argument")
-    else:
-        former = tasks._store
-        jobs = tasks._store = MemoryJobs(tasks.handle, faults)
-        try:
-            yield jobs
-        finally:
-            tasks._store = former
+def in_memory(tasks: Tasks, *, twice: bool = False, interrupt_after: Interrupts = False) -> Iterator[MemoryJobs]:
+    """Keeps the jobs that are enqueued during the block, in any thread, until the test calls `run`. Options are as in `call`."""
+    if not isinstance(tasks, Tasks):
+        raise TypeError(f"this takes a Tasks, not a {type(tasks).__name__}; for Django, use ftqueue.django.testing.in_memory()")
+    former, faults = tasks._store, Faults(twice, interrupt_after)
+    jobs = tasks._store = MemoryJobs(tasks.handle, faults)
+    try:
+        yield jobs
+    finally:
+        tasks._store = former
     faults.require_reached()

@@ -11,8 +11,7 @@ from django.tasks import default_task_backend, task
 from django.test import TestCase, TransactionTestCase, override_settings
 from django.utils import timezone
 
-from ftqueue import testing
-from ftqueue.django import after_batch, after_batch_always, enqueue_many, once, using
+from ftqueue.django import after_batch, after_batch_always, enqueue_many, once, testing, using
 
 
 @task

@@ -4,29 +4,11 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from django.tasks import task_backends
-
 from .._tasks._memory_jobs import MemoryJobs
 from .._worker._simulated_job import Faults
-from .._worker._work_item import WorkItem
-from . import _registry, _values
 
-
-def _handle(item: WorkItem) -> None:
-    """Runs a job as the worker of its task's backend would."""
-    # These import this module.
-    from . import _declarations
-    from ._backend import Backend
-    from ._handler import Handler
-
-    task = _registry.find(_values.call_of(item.body).task)
-    ours = [each for each in task_backends.all() if isinstance(each, Backend)]
-    backend = min(ours, key=lambda each: not task or each.alias != task.backend)
-    Handler(backend, "test", _declarations.hooks(backend.settings)).run(item)
-
-
-#: The first gets the jobs of tests that do not look at them. Each further one is that of an open block of `in_memory`.
-_memories = [MemoryJobs(_handle, Faults(twice=False, interrupt_after=False))]
+#: The first gets the jobs of tests that do not look at them, and runs none. Each block of `in_memory` adds one.
+_memories = [MemoryJobs(lambda item: None, Faults(twice=False, interrupt_after=False))]
 
 
 def current(under_test_runner: bool) -> MemoryJobs | None:
@@ -36,8 +18,8 @@ def current(under_test_runner: bool) -> MemoryJobs | None:
 
 
 @contextmanager
-def fresh(faults: Faults) -> Iterator[MemoryJobs]:
-    _memories.append(jobs := MemoryJobs(_handle, faults))
+def using(jobs: MemoryJobs) -> Iterator[MemoryJobs]:
+    _memories.append(jobs)
     try:
         yield jobs
     finally:

@@ -69,8 +69,8 @@ class Options:
     def require_cluster(self) -> None:
         if self.memory:
             raise ImproperlyConfigured(
-                "tasks stay in memory during a test, so it has no cluster; run them with ftqueue.testing.in_memory(), or set"
-                f" 'IN_MEMORY': False in {self.where}"
+                "tasks stay in memory during a test, so it has no cluster; run them with ftqueue.django.testing.in_memory(), or"
+                f" set 'IN_MEMORY': False in {self.where}"
             )
 
     def names(self, database: str) -> bool:
