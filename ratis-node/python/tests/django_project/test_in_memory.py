@@ -11,6 +11,7 @@ from django.tasks import default_task_backend, task
 from django.test import TestCase, TransactionTestCase, override_settings
 from django.utils import timezone
 
+from ftqueue import RejectedError
 from ftqueue.django import after_batch, after_batch_always, enqueue_many, once, testing, using
 
 
@@ -110,6 +111,11 @@ class Cases:
                 using(fails, batch=batch).enqueue()
             self.assertRaisesRegex(KeyError, "on purpose", self.jobs.run)
         self.assertEqual((self.jobs.run(), written()), (1, ["after_batch_always"]))
+
+    def test_a_member_that_comes_after_the_closing_is_refused(self):
+        with after_batch(write, "b", "last") as batch:
+            pass
+        self.assertRaisesRegex(RejectedError, "BATCH_CLOSED", using(write, batch=batch).enqueue, "late")
 
     def test_a_job_fills_a_batch_in_once(self):
         fans_out_once.enqueue()

@@ -2,6 +2,7 @@
 
 from contextlib import nullcontext, suppress
 
+from asgiref.sync import async_to_sync
 from django.db import connections, transaction
 from django.tasks import task
 
@@ -30,6 +31,12 @@ def fill(name, backend="plain", members=nullcontext):
         enqueue_many(using(note, batch=batch).using(backend=backend), [[1], [2], [3]])
 
 
+async def fill_async():
+    with after_batch(note, "async", "last") as batch:
+        for value in (1, 2, 3):
+            await using(note, batch=batch).aenqueue(value)
+
+
 def row_count():
     return sum(sql("SELECT count(*) FROM ftq_outbox", alias)[0][0] for alias in connections)
 
@@ -49,6 +56,7 @@ class ManyTest(WithQueues):
         places = {"outside": lambda: fill("outside"), "once": lambda: fans_out.enqueue("once")}
         places["always rows"] = lambda: fill("always rows", "postgresql")
         places["no rows"] = transaction.atomic(lambda: fill("no rows", "default"))
+        places["async"] = async_to_sync(fill_async)
         for alias in connections:
             places[f"in {alias}"] = transaction.atomic(alias)(lambda alias=alias: fill(f"in {alias}"))
             places[f"members in {alias}"] = lambda alias=alias: fill(f"of {alias}", members=lambda: transaction.atomic(alias))
@@ -56,6 +64,18 @@ class ManyTest(WithQueues):
             with self.subTest(name):
                 place()
                 self.assert_follows_its_members()
+
+    def test_rows_trickle_into_a_queue_that_is_smaller_than_they(self):
+        self.client.configure("default", max_items=2)
+        transaction.atomic(fill)("limited")
+        self.assert_follows_its_members()
+
+    def test_without_the_outbox_a_batch_that_has_lost_members_stays_open(self):
+        self.client.configure("default", max_items=2)
+        with self.assertLogs("ftqueue", "ERROR") as logged:
+            transaction.atomic(fill)("incomplete", "default")
+        self.assertEqual(self.client.batches.show("incomplete").state, "open")
+        self.assertIn("stays open", logged.output[-1])
 
     def test_a_rollback_drops_the_whole_batch(self):
         with suppress(KeyError), transaction.atomic():
@@ -73,7 +93,7 @@ class ManyTest(WithQueues):
         self.assertEqual([job.body.count(b"y") > 100 for job in jobs], [False, True, False, False])
         with transaction.atomic():
             self.assertEqual(len({each.id for each in enqueue_many(note, ([n] for n in range(10_001)))}), 10_001)
-        self.assertEqual(row_count(), 2)
+        self.assertEqual(row_count(), 10_001)
 
     def test_a_wrong_call_stores_none(self):
         self.assertRaisesRegex(TypeError, "too many", enqueue_many, note, [[1], [1, 2]])

@@ -2,7 +2,9 @@
 
 import json
 import time
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from itertools import groupby
 from typing import Any
 
 from .._wire import _pushes, _replies
@@ -11,6 +13,7 @@ from ..commands import Command
 from .tables import Outbox
 
 MOST_MILLIS = 366 * 86_400_000
+_ROWS_PER_INSERT = 250
 #: The column of each tag of a push, from 1 on.
 OPTIONS = (
     *("delay_ms", "dedup_key", "dedup_ms", "attributes", "due_at_ms"),
@@ -24,8 +27,22 @@ def insert(outbox: Outbox, command: Command[Any]) -> tuple[str, list[object]]:
     Raises ValueError for a command that the outbox cannot keep.
     """
     push = _pushes.read_push(command.encoded)
-    row = _of_push(push) if push else _of_batch(command)
-    return f"INSERT INTO {outbox.table()} ({', '.join(row)}) VALUES ({', '.join('?' * len(row))})", list(row.values())
+    return _statement(outbox, [_of_push(push) if push else _of_batch(command)])
+
+
+def insert_each(outbox: Outbox, command: Command[Any]) -> Iterator[tuple[str, list[object]]]:
+    """As `insert`, with a row for each job of a push. One row for all could exceed the limit of an empty queue."""
+    push = _pushes.read_push(command.encoded)
+    rows = [_of_push(push._replace(bodies=[body])) for body in push.bodies] if push else [_of_batch(command)]
+    for _, group in groupby(rows, list):
+        alike = list(group)
+        for first in range(0, len(alike), _ROWS_PER_INSERT):
+            yield _statement(outbox, alike[first : first + _ROWS_PER_INSERT])
+
+
+def _statement(outbox: Outbox, rows: Sequence[dict[str, object]]) -> tuple[str, list[object]]:
+    marks = ", ".join([f"({', '.join('?' * len(rows[0]))})"] * len(rows))
+    return f"INSERT INTO {outbox.table()} ({', '.join(rows[0])}) VALUES {marks}", [each for row in rows for each in row.values()]
 
 
 def _of_push(push: _pushes.Push) -> dict[str, object]:

@@ -41,9 +41,9 @@ class _Row(NamedTuple):
 class MemoryJobs:
     """The jobs of `testing.in_memory`. Any thread may enqueue."""
 
-    def __init__(self, handler: Callable[[WorkItem], object], faults: Faults) -> None:
+    def __init__(self, handler: Callable[[WorkItem], object], faults: Faults, checks_batches: bool = True) -> None:
         self._handler, self._faults, self._lock = handler, faults, threading.RLock()
-        self._queues = MemoryQueues()
+        self._queues = MemoryQueues(checks_batches)
         self._rows: list[tuple[_Row, Sequence[_django_transactions.Hook]]] = []
 
     @property
@@ -102,12 +102,12 @@ class MemoryJobs:
             raise
         finally:
             for command, options in results:
-                self._execute(command, options)
+                self._execute(command, options, item.batch)
 
-    def _execute(self, command: Command[Any], options: Mapping[str, Any]) -> Pushed:
+    def _execute(self, command: Command[Any], options: Mapping[str, Any], of_member: str | None = None) -> Pushed:
         with self._lock:
             self._settle()
-            return self._queues.execute(command, options)
+            return self._queues.execute(command, options, of_member)
 
     def _add_row(self, command: Command[Any], options: Mapping[str, Any], stored: Callable[[Pushed], None]) -> None:
         """Executes the command unless one of this thread's open `atomic` blocks rolls back."""

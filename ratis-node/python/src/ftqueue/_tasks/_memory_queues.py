@@ -25,7 +25,8 @@ class Waiting(NamedTuple):
 class MemoryQueues:
     """Not thread-safe."""
 
-    def __init__(self) -> None:
+    def __init__(self, checks_batches: bool = True) -> None:
+        self._checks_batches = checks_batches
         self.now = 0
         self.items: dict[str, QueuedItem] = {}
         #: By their ids, oldest first.
@@ -34,26 +35,39 @@ class MemoryQueues:
         self._lasting: dict[tuple[str, str], str] = {}
         self._unfinished: dict[str, _pushes.Opening] = {}
         self._closed: set[str] = set()
+        self._finished: set[str] = set()
 
     def copy(self) -> "MemoryQueues":
         other = MemoryQueues()
         vars(other).update({name: copy.copy(value) for name, value in vars(self).items()})
         return other
 
-    def execute(self, command: Command[Any], options: Mapping[str, Any]) -> Pushed:
-        """Takes a push with its keyword arguments, or a command that opens or closes a batch."""
+    def execute(self, command: Command[Any], options: Mapping[str, Any], of_member: str | None = None) -> Pushed:
+        """Takes a push with its keyword arguments, or a command that opens or closes a batch.
+
+        The results of a member may join its batch, `of_member`, although that is closed.
+        """
         if push := _pushes.read_push(command.encoded):
+            if (batch := options.get("batch")) and batch != of_member and self._checks_batches:
+                self._require_open(batch)
             stored = [self._store(str(push.queue), body, options) for body in push.bodies]
             return stored[-1]._replace(ids=tuple(each.ids[0] for each in stored))
         if name := _pushes.opened_batch(command).decode():
-            self._unfinished[name] = _pushes.read_opening(command)
+            if name not in self._finished:
+                self._unfinished[name] = _pushes.read_opening(command)
         elif (name := _pushes.needed_batch(command).decode()) in self._unfinished:
             self._closed.add(name)
         return Pushed(False, -1, ())
 
-    def _store(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed:
-        if (batch := options.get("batch")) and batch not in self._unfinished:
+    def _require_open(self, batch: str) -> None:
+        if batch in self._closed or batch in self._finished:
+            raise RejectedError(
+                Reason.BATCH_CLOSED, f"batch {batch!r} is closed; add members before its block ends, or use a new name"
+            )
+        if batch not in self._unfinished:
             raise RejectedError(Reason.NO_SUCH_BATCH, f"there is no batch {batch!r}")
+
+    def _store(self, queue: str, body: bytes, options: Mapping[str, Any]) -> Pushed:
         if id := self._holder(queue, options):
             if options.get("replace"):
                 self.items[id] = _ready(id, queue, body, options)
@@ -106,6 +120,7 @@ class MemoryQueues:
             # After a failure, a batch is blocked for good, since nothing is retried.
             if "ready" not in states and "leased" not in states and (follow_up.always or not failed):
                 self._closed.remove(name)
+                self._finished.add(name)
                 del self._unfinished[name]
                 counts = {"batch": name, "done": str(states.count("done")), "failed": str(failed)}
                 self._store(follow_up.queue, follow_up.body, {"attributes": counts, "group": follow_up.group})

@@ -76,7 +76,7 @@ def _schedule(reader: Reader) -> Schedule:
     schedule = Schedule(name, label, item, cron, zone, every, creator, pushes, failures, due, *result)
     push = Reader(times.get(4, b"\x00")).tags()
     attributes, ttl = _attributes(Reader(push.get(4, b""))), _span(push.get(6, b""))
-    schedule.options = ScheduleOptions(attributes, ttl, _text(push, 7), _text(push, 8), "done" if 11 in push else "started")
+    schedule.options = ScheduleOptions(attributes, ttl, _text(push, 7), _text(push, 8), "done" if 6 in last else "started")
     schedule.paused = 5 in last
     return schedule
 

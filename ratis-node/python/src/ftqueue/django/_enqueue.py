@@ -32,11 +32,14 @@ UNCOMMITTED = "uncommitted-"
 
 Arguments = tuple[Sequence[Any], Mapping[str, Any]]
 
+#: The batches that have lost a member after a commit, until their blocks would close them.
+incomplete_batches: set[str] = set()
+
 log = logging.getLogger("ftqueue")
 
 
 class Enqueue(Request):
-    """The calls share their options, so up to 10,000 of them are one push, or one row."""
+    """The calls share their options, so up to 10,000 of them are one push. Each has its own row, since a relay splits none."""
 
     def __init__(self, backend: BaseTaskBackend, task: Task, calls: Sequence[Arguments]) -> None:
         super().__init__(backend.settings)
@@ -82,7 +85,8 @@ class Enqueue(Request):
     def _in_once(self, item: WorkItem) -> None:
         self._settings.cluster.prepare_row(item, self._queue)
         for part in self._parts:
-            item.push(self._queue, *part, **self._options)
+            for body in part:
+                item.push(self._queue, body, **self._options)
 
     def _insert(self, connection: Any) -> None:
         for part in self._parts:
@@ -135,6 +139,8 @@ class Enqueue(Request):
         except RejectedError as error:
             if error.reason.retryable:
                 raise
+            if batch := self._options.get("batch"):
+                incomplete_batches.add(batch)
             log.error("a job of task %s is lost, since its push after the commit was rejected: %s", self._task.module_path, error)
         else:
             self._stored()

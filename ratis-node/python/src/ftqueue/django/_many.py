@@ -13,14 +13,14 @@ from .._wire._task_bodies import Call
 from .._worker._work_item import WorkItem, check_close, with_inherited_group
 from . import _order, _outbox, _registry, _values
 from ._backend import Backend
-from ._enqueue import Arguments
+from ._enqueue import Arguments, incomplete_batches, log
 from ._options import Options
 from ._push_options import push_options
 from ._request import Request
 
 
 def enqueue_many(task: Task, calls: Iterable[Sequence[Any] | Mapping[str, Any]]) -> list[TaskResult]:
-    """Does what a loop over `enqueue` does, with one request or row for up to 10,000 calls or 1 MiB.
+    """Does what a loop over `enqueue` does, with one request for up to 10,000 calls or 1 MiB, or with few INSERTs.
 
     Each call is a tuple or list of positional arguments, or a dict of keyword arguments. A wrong one raises before any is stored.
     """
@@ -104,7 +104,10 @@ class _Close(_OfBatch):
         item.close_batch(self._name)
 
     def _insert(self, connection: Any) -> None:
-        if others := _order.with_rows_of_batch(self._settings, self._name, other_than=connection.alias):
+        def in_others(aliases: list[str]) -> list[str]:
+            return _order.with_rows_of_batch([each for each in aliases if each != connection.alias], self._name)
+
+        if others := _order.on_databases(self._settings, in_others):
             raise RuntimeError(
                 f"batch {self._name!r} has rows in the databases {connection.alias!r} and {others[0]!r}, and its follow-up could"
                 " overtake members; fill a batch in the transactions of one database"
@@ -114,8 +117,14 @@ class _Close(_OfBatch):
     def _send(self) -> None:
         check_close(self._name)
         settings = self._settings
-        if settings.memory or settings.outbox is False or not (aliases := _order.with_rows_of_batch(settings, self._name)):
+        if self._name in incomplete_batches:
+            incomplete_batches.remove(self._name)
+            log.error("batch %r stays open, since members are lost; enqueue them and close it, or remove it", self._name)
+        elif settings.memory or settings.outbox is False or not _order.on_databases(settings, self._follows_rows):
             (settings.memory or settings.cluster).close_batch(self._name)
-            return
-        with _order.with_autocommit(aliases[0]) as connection:
-            self._add_rows(connection)
+
+    def _follows_rows(self, aliases: list[str]) -> bool:
+        if found := _order.with_rows_of_batch(aliases, self._name):
+            with _order.with_autocommit(found[0]) as connection:
+                self._add_rows(connection)
+        return bool(found)

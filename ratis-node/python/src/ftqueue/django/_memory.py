@@ -8,7 +8,7 @@ from .._tasks._memory_jobs import MemoryJobs
 from .._worker._simulated_job import Faults
 
 #: The first gets the jobs of tests that do not look at them, and runs none. Each block of `in_memory` adds one.
-_memories = [MemoryJobs(lambda item: None, Faults(twice=False, interrupt_after=False))]
+_memories = [MemoryJobs(lambda item: None, Faults(twice=False, interrupt_after=False), checks_batches=False)]
 
 
 def current(under_test_runner: bool) -> MemoryJobs | None:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from contextvars import copy_context
-from typing import Any
+from typing import Any, TypeVar
 
 from django.db import DatabaseError, connections
 
@@ -14,6 +14,8 @@ from .._outbox.drivers import has_code, with_marks
 from .._outbox.earlier import EarlierRows, RowsOfBatch
 from . import _once, _outbox
 from ._options import Options
+
+T = TypeVar("T")
 
 _WAIT_SECONDS = 1.0
 _FIRST_PAUSE_SECONDS, _LONGEST_PAUSE_SECONDS = 0.005, 0.05
@@ -25,38 +27,36 @@ def wait_or_add_rows(backend: Options, earlier: EarlierRows, insert: Callable[[A
     Is called outside transactions. Of the aliases that only a pattern names, it asks those to which this thread is connected.
     Raises the errors of the databases.
     """
+    return on_databases(backend, lambda aliases: _follow(aliases, earlier, insert))
+
+
+def on_databases(backend: Options, statements: Callable[[list[str]], T]) -> T:
+    """Passes the aliases to ask. Django forbids statements on the thread of an event loop, so there another thread runs them."""
     try:
         asyncio.get_running_loop()
     except RuntimeError:
-        pass
-    else:
-        # Django forbids statements on the thread of an event loop.
-        with ThreadPoolExecutor(1, "ftqueue-order") as thread:
-            return thread.submit(copy_context().run, _on_own_thread, backend, earlier, insert).result()
-    return _follow(_asked(backend), earlier, insert)
+        in_use = {each.alias for each in connections.all(initialized_only=True) if each.connection}
+        return statements([each for each in backend.databases if each in in_use or backend.lists(each)])
+
+    def on_own_thread() -> T:
+        try:
+            return statements(backend.databases)
+        finally:
+            connections.close_all()
+
+    with ThreadPoolExecutor(1, "ftqueue-order") as thread:
+        return thread.submit(copy_context().run, on_own_thread).result()
 
 
-def with_rows_of_batch(backend: Options, name: str, other_than: str = "") -> list[str]:
-    """Returns the aliases whose outboxes have rows of this batch. Asks those that `wait_or_add_rows` does."""
+def with_rows_of_batch(aliases: list[str], name: str) -> list[str]:
+    """Returns those aliases whose outboxes have rows of this batch."""
     found = []
-    for alias in _asked(backend):
-        if alias != other_than and _outbox.is_supported(connections[alias]):
+    for alias in aliases:
+        if _outbox.is_supported(connections[alias]):
             with with_autocommit(alias) as connection:
                 if _last_id(connection, RowsOfBatch(name), None) is not None:
                     found.append(alias)
     return found
-
-
-def _asked(backend: Options) -> list[str]:
-    in_use = {each.alias for each in connections.all(initialized_only=True) if each.connection}
-    return [each for each in backend.databases if each in in_use or backend.lists(each)]
-
-
-def _on_own_thread(backend: Options, earlier: EarlierRows, insert: Callable[[Any], None]) -> str | None:
-    try:
-        return _follow(backend.databases, earlier, insert)
-    finally:
-        connections.close_all()
 
 
 def _follow(aliases: list[str], earlier: EarlierRows, insert: Callable[[Any], None]) -> str | None:

@@ -65,13 +65,13 @@ def _if_supported(alias: str | None) -> Any:
 
 
 def insert(connection: Any, push: Command[Any]) -> None:
-    """Joins the connection's transaction, if it has one."""
+    """Adds a row for each job. Joins the connection's transaction, if it has one."""
     with connection.cursor() as cursor:
         if not (outbox := located(connection, cursor)):
             raise _no_table(connection)
-        sql, parameters = rows.insert(outbox, push)
         try:
-            cursor.execute(with_marks(sql, "format"), parameters)
+            for sql, parameters in rows.insert_each(outbox, push):
+                cursor.execute(with_marks(sql, "format"), parameters)
         except DatabaseError as error:
             if not is_missing(error):
                 raise

@@ -94,7 +94,7 @@ class DjangoIT {
             shell.set("DJANGO_SETTINGS_MODULE", "tests.django_project.settings");
             shell.set("PYTHONPATH", Python.project().resolve("src") + ":" + Python.project());
 
-            assertThat(shell.run(PYTHON + " -B -m " + runner)).containsAnyOf("Ran 23 tests", "23 passed");
+            assertThat(shell.run(PYTHON + " -B -m " + runner)).containsAnyOf("Ran 25 tests", "25 passed");
             assertThat(client.listDetails("*", 0, 10).join().queues()).isEmpty();
         }
     }

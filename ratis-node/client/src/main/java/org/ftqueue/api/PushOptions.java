@@ -172,7 +172,7 @@ public record PushOptions(
                 Optional.of(name),
                 replace,
                 batch,
-                untilDone);
+                false);
     }
 
     /** As {@link #uniqueBy}, but the key lasts through runs and retries, until the item leaves its queue. */

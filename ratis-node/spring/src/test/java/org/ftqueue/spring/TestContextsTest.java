@@ -55,7 +55,9 @@ class TestContextsTest {
         @FtqWorker("mail")
         void send(String text, WorkItem item) {
             sent.add(text);
-            if (text.equals("own key")) {
+            if (text.equals("follow-up")) {
+                jobs.push("mail", "of a job");
+            } else if (text.equals("own key")) {
                 PushOptions own = PushOptions.NONE.uniqueUntilDone(Label.of("k"));
                 assertThatThrownBy(() -> jobs.push("mail", "lost", own)).hasMessageContaining("use pushResult");
                 jobs.pushResult(item, "mail", "next", own);
@@ -113,7 +115,7 @@ class TestContextsTest {
         });
         assertThat(ftq.texts("mail")).containsExactly("member");
         ftq.runDueJobs();
-        assertThat(mailer.sent).containsExactly("member", "follow-up");
+        assertThat(mailer.sent).containsExactly("member", "follow-up", "of a job");
         jobs.push("mail", "left");
         assertThat(ftq.texts("mail")).containsExactly("left");
 

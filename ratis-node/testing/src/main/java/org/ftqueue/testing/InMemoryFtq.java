@@ -210,7 +210,7 @@ public final class InMemoryFtq implements AutoCloseable {
         thread.awaitIdle();
         for (; calls < most && !jobs.isEmpty(); calls++) {
             jobs.remove().run();
-            thread.awaitIdle();
+            settle();
         }
         return calls;
     }

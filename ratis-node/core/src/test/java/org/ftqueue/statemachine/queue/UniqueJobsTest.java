@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.internal.wire.queue.ScheduleOps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.api.PushOptions.NONE;
 import static org.ftqueue.statemachine.queue.PagedQueue.HOUR_MILLIS;
@@ -125,6 +126,8 @@ class UniqueJobsTest extends JobScenario {
                         "s", new Timetable.Every(1_000), Label.of("jobs"), Item.of("x"))
                 .uniqueUntilDone();
         queue.apply(new AddSchedule(schedule, false));
+        assertThat(read(ScheduleOps.LIST_SCHEDULES, new QueueCommand.Query.ListSchedules("")).schedules().get(0).definition())
+                .isEqualTo(schedule);
         push("of a client", schedule.options());
         take();
         push("waiting", NONE.uniqueBy(Label.of("schedule:s")).delayedBy(HOUR_MILLIS));

@@ -37,6 +37,9 @@ public final class ScheduleCodec {
     private static final int LISTED_FROM_FILE = 4;
     private static final int PAUSED = 5;
 
+    /** Apart from the options, in which clients of 0.10.0 refuse an unknown tag. */
+    private static final int LISTED_UNTIL_DONE = 6;
+
     private static final String FROM_FILE_FLAG = "from-file flag";
 
     private ScheduleCodec() {}
@@ -107,7 +110,7 @@ public final class ScheduleCodec {
     public static byte[] page(ScheduleInfo.Page page) {
         WireWriter out = new WireWriter().flag(page.more()).u16(page.schedules().size());
         for (ScheduleInfo info : page.schedules()) {
-            write(out, info.definition());
+            write(out, lasting(info.definition(), false));
             Tags.end(out);
             out.text8(info.creator())
                     .u64(info.pushes())
@@ -117,6 +120,7 @@ public final class ScheduleCodec {
             info.last().ifPresent(run -> write(out, run));
             putMark(out, LISTED_FROM_FILE, info.fromFile());
             putMark(out, PAUSED, info.paused());
+            putMark(out, LISTED_UNTIL_DONE, info.definition().options().untilDone());
             Tags.end(out);
         }
         return out.toByteArray();
@@ -143,18 +147,18 @@ public final class ScheduleCodec {
     }
 
     private static ScheduleInfo info(WireReader in) {
-        ScheduleDefinition definition = definition(Head.read(in), Tags.ofReply(in, OPTIONS), Level.NEWEST);
+        ScheduleDefinition definition = definition(Head.read(in), Tags.ofReply(in, OPTIONS), Level.FOURTH);
         String creator = in.text8("creator");
         long pushes = in.count64("pushes");
         long failures = in.count64("failures");
         List<Instant> next = in.list(in.u8("number of times"), ScheduleCodec::time);
-        Tags tags = Tags.ofReply(in, PAUSED);
+        Tags tags = Tags.ofReply(in, LISTED_UNTIL_DONE);
         Optional<ItemId> item = tags.get(LAST_ITEM, "item id", ItemCodec::id);
         String failure = getText(tags, LAST_FAILURE, "failure").orElse("");
         Optional<ScheduleInfo.Run> last = tags.get(LAST_DUE, "due time", ScheduleCodec::time)
                 .map(due -> new ScheduleInfo.Run(due, item, failure));
         return new ScheduleInfo(
-                definition,
+                lasting(definition, hasMark(tags, LISTED_UNTIL_DONE, "until-done flag")),
                 creator,
                 pushes,
                 failures,
@@ -162,6 +166,16 @@ public final class ScheduleCodec {
                 last,
                 hasMark(tags, LISTED_FROM_FILE, FROM_FILE_FLAG),
                 hasMark(tags, PAUSED, "paused flag"));
+    }
+
+    private static ScheduleDefinition lasting(ScheduleDefinition schedule, boolean untilDone) {
+        PushOptions options = schedule.options();
+        return new ScheduleDefinition(
+                schedule.name(),
+                schedule.timetable(),
+                schedule.queue(),
+                schedule.item(),
+                options.unique().map(untilDone ? options::uniqueUntilDone : options::uniqueBy).orElse(options));
     }
 
     private static void putMark(WireWriter out, int tag, boolean set) {
