@@ -207,7 +207,7 @@ class FrameTest(unittest.TestCase):
             return crc ^ 0xFFFFFFFF
 
         self.assertEqual(_crc32c.in_python(b"123456789"), 0xE3069283)
-        for length in (0, 1, 2, 3, 4, 7, 47, 48, 49, 511, 512, 513, 835, 836, 837, 1672, 1673, 5000, 40_001):
+        for length in (0, 1, 2, 3, 4, 7, 47, 48, 49, 511, 512, 513, 835, 836, 837, 1672, 1673, 5000, 40_001, 262_151):
             for data in (random.Random(length).randbytes(length), bytes(length), b"\xff" * length):
                 self.assertEqual(_crc32c.in_python(data), bit_by_bit(data), length)
 

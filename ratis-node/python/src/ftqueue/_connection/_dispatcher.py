@@ -18,6 +18,9 @@ from ._session import Callback, Refusal, Request, Session
 from ._settings import Settings
 from ._unread import UnreadFailures
 
+#: A node lets no smaller request wait for a turn.
+BULK_BYTES = 32 << 10
+
 _TICK_SECONDS = 0.05
 _RETRY_SECONDS = 0.01
 #: The pause doubles while the cluster answers BUSY, up to this multiple.
@@ -190,6 +193,14 @@ class Dispatcher:
         ahead = {*session.outstanding, *session.unsent, *self._held_back, *self._unnumbered, *self._in_flight.values()}
         return sum(len(each.command.encoded) for each in ahead) >= size
 
+    def is_sending(self, request_id: str) -> bool:
+        """Tells whether an attempt of this request may still reach the cluster, although its caller has stopped waiting."""
+        return any(each.id == request_id for each in (*self._session.outstanding, *self._in_flight.values()))
+
+    def connect(self) -> None:
+        """Begins to connect, although no request waits."""
+        self._route.open()
+
     def whereabouts(self) -> tuple[list[str], UUID | None]:
         """Returns the known addresses, the connected one first, and the id of their cluster."""
         return self._route.whereabouts()
@@ -283,6 +294,9 @@ class Dispatcher:
         if request.kind == _codec.STATUS:
             self._route.send(_codec.ask_status(correlation))
             return
+        if len(encoded) >= BULK_BYTES:
+            # Its checksum takes milliseconds, and far longer while other threads compute theirs. Earlier requests leave first.
+            self._route.flush()
         acknowledged = request.acknowledged if request in self._unnumbered else self._session.acknowledged
         lazy, machine = request.lazy, request.command._machine
         self._route.send(

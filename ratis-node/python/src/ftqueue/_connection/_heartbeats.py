@@ -6,12 +6,9 @@ from dataclasses import replace
 
 from ..commands import Command
 from ..errors import Reason, RejectedError
-from ._dispatcher import Dispatcher
+from ._dispatcher import BULK_BYTES, Dispatcher
 from ._session import Request
 from ._settings import Settings
-
-#: A node lets no smaller request wait for a turn.
-_BULK_BYTES = 32 << 10
 
 #: Receives the error of an extension, or None.
 Answered = Callable[[BaseException | None], None]
@@ -21,7 +18,8 @@ class Heartbeats:
     """Confined to the engine's thread.
 
     A node stops reading a connection while a large request waits for its turn, and a session executes its commands in order.
-    So from the first extension that would have to wait, extensions have a second connection and session.
+    So from a worker's first large request, or the first extension that would have to wait, extensions have a second connection
+    and session. Questions about earlier requests use that connection too, since an answer can hold a new lease.
     """
 
     def __init__(self, settings: Settings, main: Dispatcher, loop: asyncio.AbstractEventLoop) -> None:
@@ -31,8 +29,11 @@ class Heartbeats:
         self._second_from = 0
         self._flushing = False
 
-    def send(self, extension: Command[None], lease_from: int, answered: Answered) -> None:
-        """`answered` gets up to two answers, each in a turn of the loop of its own."""
+    def send(self, extension: Command[None], lease_from: int, answered: Answered, before_bulk: bool = False) -> None:
+        """`answered` gets up to two answers, each in a turn of the loop of its own.
+
+        An extension `before_bulk` precedes a large request, and gives the second connection a whole lease to open.
+        """
 
         def answered_beside(error: BaseException | None) -> None:
             if isinstance(error, RejectedError) and error.reason is not Reason.LEASE_LOST:
@@ -41,7 +42,7 @@ class Heartbeats:
             else:
                 answered(error)
 
-        second = self._second_for(lease_from)
+        second = self._second_for(lease_from, before_bulk)
         # The cluster may have no space for another connection or session.
         on_main = not (second and second.is_served())
         if on_main:
@@ -49,12 +50,26 @@ class Heartbeats:
         if second:
             self._submit(second, extension, 0, answered_beside)
 
+    def is_apart(self) -> bool:
+        """Tells whether extensions go over the second connection alone."""
+        return bool(self._second and self._second.is_served())
+
+    def ask(self, request: Request) -> None:
+        """Sends a request that has its number already. A small one passes bulk data."""
+        passes = len(request.command.encoded) < BULK_BYTES and self._main.has_backlog(BULK_BYTES)
+        if second := self._second_for(self._main.replacements, True) if passes else None:
+            second.connect()
+        self._add(second if second and second.is_connected() else self._main, request)
+
     def _submit(self, over: Dispatcher, extension: Command[None], lease_from: int, answered: Answered) -> None:
         def finished(value: object, error: BaseException | None) -> None:
             self._loop.call_soon(answered, error)
 
         request = Request.of(extension, finished)
         request.lease_from = lease_from
+        self._add(over, request)
+
+    def _add(self, over: Dispatcher, request: Request) -> None:
         over.add(request)
         if not self._flushing:
             self._flushing = True
@@ -62,17 +77,17 @@ class Heartbeats:
 
     def _flush(self) -> None:
         self._flushing = False
-        self._main.flush()
         if self._second:
             self._second.flush()
+        self._main.flush()
 
-    def _second_for(self, lease_from: int) -> Dispatcher | None:
+    def _second_for(self, lease_from: int, is_needed: bool) -> Dispatcher | None:
         if self._main.closed or lease_from != self._main.replacements:
             return None
         if self._second_from != lease_from:
             self.abort("the cluster was replaced")
             self._second_from = lease_from
-        if not self._second and self._main.has_backlog(_BULK_BYTES):
+        if not self._second and (is_needed or self._main.has_backlog(BULK_BYTES)):
             # The configured nodes may all have been replaced, and their addresses may lead to another cluster.
             addresses, cluster_id = self._main.whereabouts()
             self._second = Dispatcher(replace(self._settings, addresses=addresses, cluster_id=cluster_id), self._loop)

@@ -83,6 +83,10 @@ class Request:
         return request
 
     @property
+    def id(self) -> str:
+        return "{}-{}.{}".format(*_codec.POSITION.unpack(self.session), self.number)
+
+    @property
     def may_have_happened(self) -> bool:
         return self.settled or self.uncertain or self.in_flight
 
@@ -120,9 +124,8 @@ class Request:
     def _unknown(self, cause: str) -> OutcomeUnknownError:
         self.told_unknown = True
         refusal = self.last_refusal
-        request_id = "{}-{}.{}".format(*_codec.POSITION.unpack(self.session), self.number)
         cause += f"; last answer: {refusal.reason.name}: {refusal.hint}" if refusal else ""
-        return OutcomeUnknownError(cause, request_id, self.command, refusal.reason if refusal else None)
+        return OutcomeUnknownError(cause, self.id, self.command, refusal.reason if refusal else None)
 
 
 class Session:

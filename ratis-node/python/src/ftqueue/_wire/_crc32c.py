@@ -14,6 +14,8 @@ def _table_entry(value: int) -> int:
 _TABLE = [_table_entry(byte) for byte in range(256)]
 #: Between these lengths in bytes, 32 operations on one large integer are faster than a table and than folding.
 _SHORT, _LONG = 48, 512
+#: From this length on, it is faster to fold blocks first, since that shifts nothing.
+_HUGE, _BLOCK = 256 << 10, 512
 
 
 def _parity_masks() -> list[int]:
@@ -35,7 +37,10 @@ def in_python(data: bytes) -> int:
         for byte in data:
             crc = _TABLE[crc & 0xFF ^ byte] ^ crc >> 8
         return crc ^ 0xFFFFFFFF
-    if length > _LONG:
+    if length >= _HUGE:
+        rest = _fold_blocks(data, crc)
+        message = int.from_bytes(_fold(int.from_bytes(rest, "little"), len(rest)), "big")
+    elif length > _LONG:
         message = int.from_bytes(_fold(int.from_bytes(data, "little") ^ crc, length), "big")
     else:
         message = int.from_bytes(data, "big") ^ crc << 8 * (length - 4)
@@ -60,6 +65,21 @@ def _fold(message: int, length: int) -> bytes:
             message ^= start << 8 * (distance * scale - cancelled)
         length -= cancelled
     return message.to_bytes(length, "little")
+
+
+def _fold_blocks(data: bytes, initial: int) -> bytes:
+    """Does what `_fold` does with blocks in place of bytes. Returns 209 blocks, and the bytes after the last whole block."""
+    end = len(data) - len(data) % _BLOCK
+    blocks = [int.from_bytes(data[at : at + _BLOCK], "little") for at in range(0, end, _BLOCK)]
+    blocks[0] ^= initial
+    for at in range(len(blocks) - 209):
+        start, blocks[at] = blocks[at], 0
+        blocks[at + 65] ^= start
+        blocks[at + 155] ^= start
+        blocks[at + 170] ^= start
+        blocks[at + 195] ^= start
+        blocks[at + 209] ^= start
+    return b"".join([each.to_bytes(_BLOCK, "little") for each in blocks[-209:]]) + data[end:]
 
 
 def _fastest() -> Callable[[bytes], int]:

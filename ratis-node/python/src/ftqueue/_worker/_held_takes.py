@@ -63,8 +63,11 @@ class TakeSession:
         answer = self._engine.loop.create_future()
         answer.add_done_callback(lambda done: done.cancelled() or done.exception())
         request.callback = partial(complete, answer)
-        self._dispatcher.add(request)
-        self._engine.flush_soon()
+        if request.command is _NOTHING:
+            self._dispatcher.add(request)
+            self._engine.flush_soon()
+        else:
+            self._engine.heartbeats.ask(request)
         return answer
 
     def advance(self, reply: bytes = b"") -> None:

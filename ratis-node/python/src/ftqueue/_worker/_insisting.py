@@ -2,9 +2,11 @@
 
 import asyncio
 import logging
+from functools import partial
 from typing import TypeVar
 
-from .._connection._engine import Engine
+from .._connection._engine import Engine, complete
+from .._connection._session import Request
 from ..commands import Command
 from ..errors import Cancelled, FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError
 from ._run import Run
@@ -26,20 +28,27 @@ async def insist(engine: Engine, command: Command[T], *settled: Run, repeatable:
     lease_from = min((run.lease_from for run in settled), default=None)
     while True:
         replacements = dispatcher.replacements
+        # Then "out of order" only means that the question has passed the request.
+        is_sending = request_id is not None and dispatcher.is_sending(request_id)
         try:
-            return await engine.execute(command, request_id, lease_from=lease_from, lazy=lazy)
+            if request_id is None:
+                return await engine.execute(command, lease_from=lease_from, lazy=lazy)
+            answer: asyncio.Future[T] = engine.loop.create_future()
+            engine.heartbeats.ask(Request.of(command, partial(complete, answer), request_id))
+            return await answer
         except FtqError as error:
             if dispatcher.closed:
                 raise
-            if isinstance(error, OutcomeUnknownError):
+            has_passed = is_sending and isinstance(error, OutcomeUnknownError) and error.reason is Reason.OUT_OF_ORDER
+            if isinstance(error, OutcomeUnknownError) and not has_passed:
                 # Where the session cannot tell any more, a second settlement is harmless: its lease is used up.
                 knowable = error.reason in (None, Reason.NO_SPACE, Reason.BUSY, Reason.NO_LEADER, Reason.STOPPING)
                 if not knowable and not repeatable:
                     raise
                 request_id = error.request_id if knowable else None
-            elif not isinstance(error, UnavailableError) and not (isinstance(error, RejectedError) and _is_passing(error)):
+            elif not (has_passed or _is_passing(error)):
                 raise
-            log.warning("%s; the worker tries again", error)
+            log.log(logging.DEBUG if has_passed else logging.WARNING, "%s; the worker tries again", error)
         await asyncio.sleep(_RETRY_SECONDS)
         if dispatcher.replacements != replacements:
             request_id = None
@@ -53,5 +62,7 @@ def is_cancelled(error: object) -> bool:
     return isinstance(error, RejectedError) and isinstance(error.detail, Cancelled)
 
 
-def _is_passing(error: RejectedError) -> bool:
-    return error.reason.retryable or error.reason in (Reason.OUT_OF_ORDER, Reason.SESSION_EXPIRED)
+def _is_passing(error: FtqError) -> bool:
+    if isinstance(error, RejectedError):
+        return error.reason.retryable or error.reason in (Reason.OUT_OF_ORDER, Reason.SESSION_EXPIRED)
+    return isinstance(error, UnavailableError)

@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any, Protocol
 
 from .. import commands
+from .._connection._dispatcher import BULK_BYTES
 from .._connection._engine import Engine
 from .._connection._failures import (
     DescribedError,
@@ -66,6 +67,8 @@ class Owner(Protocol):
     def _waits_for_no_acknowledgement(self) -> bool: ...
 
     def _note_change(self) -> None: ...
+
+    def _extend(self, run: Run, before_bulk: bool) -> None: ...
 
     def _worked(self) -> None: ...
 
@@ -179,6 +182,8 @@ class Settlement:
         item, waiting, checkpoint = run.item, self._worker._waiting, bool(save and run.saving)
         pushes = save.results if save else run.output.commands()
         command = _tracing.transaction([head, *pushes]) if pushes else head
+        if len(command.encoded) >= BULK_BYTES and not self._engine.heartbeats.is_apart():
+            self._worker._extend(run, before_bulk=True)
         attempts = self._attempts[run] = _Attempts(1000 * (self._now() - run.started_at))
         try:
             while True:

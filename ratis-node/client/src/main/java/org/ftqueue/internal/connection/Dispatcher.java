@@ -159,6 +159,12 @@ public final class Dispatcher {
                         >= bytes;
     }
 
+    /** Returns whether an attempt of this request may still reach the cluster, although its caller has stopped waiting. Own thread. */
+    boolean isSending(RequestId id) {
+        return Stream.concat(session.commands().stream(), inFlight.values().stream())
+                .anyMatch(operation -> id.equals(operation.request()));
+    }
+
     public EventThread thread() {
         return thread;
     }

@@ -1,5 +1,7 @@
 package org.ftqueue.internal.connection;
 
+import org.ftqueue.internal.wire.queue.OpIndex;
+import org.ftqueue.api.QueueCommand;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -14,12 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the extensions of a client's workers, so that none waits behind bulk data. A node stops reading a connection while a large request
- * waits for its turn, and a session executes its commands in order. So from the first extension that would have to wait, extensions have a
- * second connection and session. Python's {@code _heartbeats.py} is the same. Confined to the client's thread.
+ * waits for its turn, and a session executes its commands in order. So from a worker's first large request, or the first extension that
+ * would have to wait, extensions have a second connection and session. Questions about earlier requests use that connection too, since an
+ * answer can hold a new lease. Python's {@code _heartbeats.py} is the same. Confined to the client's thread.
  */
 public final class Heartbeats {
     /** A node lets no smaller request wait for a turn. */
-    static final int BULK_BYTES = 32 << 10;
+    public static final int BULK_BYTES = 32 << 10;
 
     private final Dispatcher main;
     private final Supplier<Optional<Dispatcher>> connect;
@@ -36,7 +39,7 @@ public final class Heartbeats {
 
     /** Extends a lease of this {@link Session#cluster}. {@code answered} gets up to two answers, each in a task of the client's thread. */
     public void send(Extend extension, int cluster, Consumer<Answer> answered) {
-        Dispatcher beside = secondFor(cluster);
+        Dispatcher beside = secondFor(cluster, false);
         // The cluster may have no space for another connection or session.
         boolean onMain = beside == null || !beside.isServed();
         if (onMain) {
@@ -53,11 +56,24 @@ public final class Heartbeats {
         }
     }
 
+    /** Opens the second connection for a large request that follows. Returns whether extensions go over it alone already. */
+    public boolean expectBulk(int cluster) {
+        Dispatcher beside = secondFor(cluster, true);
+        return beside != null && beside.isServed();
+    }
+
+    /** Returns the connection on which to ask for the outcome of this command. A small one passes bulk data. */
+    Requests toAsk(QueueCommand command) {
+        boolean passes = main.hasBacklog(BULK_BYTES) && OpIndex.encode(command).length < BULK_BYTES;
+        Dispatcher beside = passes ? secondFor(main.session().cluster(), true) : null;
+        return new Requests(beside != null && beside.route().isReady() ? beside : main);
+    }
+
     private static void submit(Dispatcher over, Extend extension, int cluster, Consumer<Answer> answered) {
         var unused = new Requests(over).submit(extension, cluster).thenAcceptAsync(answered, over.thread());
     }
 
-    private @Nullable Dispatcher secondFor(int cluster) {
+    private @Nullable Dispatcher secondFor(int cluster, boolean isNeeded) {
         if (main.isClosed() || cluster != main.session().cluster()) {
             return null;
         }
@@ -65,7 +81,7 @@ public final class Heartbeats {
             var unused = close();
             secondCluster = cluster;
         }
-        if (second == null && main.hasBacklog(BULK_BYTES)) {
+        if (second == null && (isNeeded || main.hasBacklog(BULK_BYTES))) {
             second = connect.get().orElse(null);
         }
         return second;

@@ -49,6 +49,7 @@ public final class ItemWait {
     private Optional<HeldTakes> holds = Optional.empty();
     private int unansweredChecks;
     private boolean onlyWhileThrottled;
+    private long attemptNanos;
     private long ticket;
     private long round;
     private long pollMillis = FIRST_POLL_MILLIS;
@@ -67,6 +68,11 @@ public final class ItemWait {
 
     public List<QueueRef> queues() {
         return queues;
+    }
+
+    /** Returns when the last attempt was sent, or when the node's answer to a held take came. */
+    public long attemptNanos() {
+        return attemptNanos;
     }
 
     /** Sets what gets the hint whenever the wait goes on at a stalled queue. */
@@ -119,6 +125,7 @@ public final class ItemWait {
 
     private void attempt() {
         last = Optional.empty();
+        attemptNanos = dispatcher.nowNanos();
         long thisRound = ++round;
         holds.filter(HeldTakes::isOutstanding)
                 .map(takes -> takes.send(command))
@@ -150,6 +157,7 @@ public final class ItemWait {
 
     private void submittedByNode(Optional<Answer> answer) {
         last = Optional.empty();
+        attemptNanos = dispatcher.nowNanos();
         answer.ifPresentOrElse(known -> answered(++round, known), this::attempt);
     }
 

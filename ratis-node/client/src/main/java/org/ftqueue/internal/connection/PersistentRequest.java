@@ -63,13 +63,20 @@ public final class PersistentRequest {
     }
 
     private void ask(RequestId id) {
-        client.ask(id, command)
-                .thenAcceptAsync(
-                        answer -> asked(id, answer), client.dispatcher().thread());
+        Dispatcher dispatcher = client.dispatcher();
+        boolean isSending = dispatcher.isSending(id);
+        dispatcher
+                .heartbeats()
+                .toAsk(command)
+                .ask(id, command)
+                .thenAcceptAsync(answer -> asked(id, answer, isSending), dispatcher.thread());
     }
 
-    private void asked(RequestId id, Answer answer) {
-        if (cluster == Session.ANY_CLUSTER
+    private void asked(RequestId id, Answer answer, boolean wasSending) {
+        if (wasSending && Answers.isRefused(answer.outcome(), Reason.OUT_OF_ORDER)) {
+            // The question has passed the request, which may still be executed.
+            again("the request waits behind an earlier one", () -> ask(id), answer);
+        } else if (cluster == Session.ANY_CLUSTER
                 && answer.outcome() instanceof Outcome.Rejected early
                 && early.reason().passing()) {
             // A new take would leave the items of this one to their leases.

@@ -20,6 +20,7 @@ public final class HandlerCall implements Runnable {
 
     /** Guarded by this. */
     private boolean interrupted;
+    private int acknowledgementBytes;
 
     HandlerCall(WorkHandler handler, WorkItem item) {
         this.handler = handler;
@@ -63,10 +64,15 @@ public final class HandlerCall implements Runnable {
         }
     }
 
+    /** Returns the size of the request with which {@link #ended} has completed. */
+    int acknowledgementBytes() {
+        return acknowledgementBytes;
+    }
+
     private QueueCommand acknowledgement() {
         try {
             QueueCommand request = item.acknowledgement(item.run().output().commands());
-            MergedPushes.requireSendable(request);
+            acknowledgementBytes = MergedPushes.requireSendable(request);
             return request;
         } catch (IllegalArgumentException tooLarge) {
             throw FailureText.withoutFrames(tooLarge);

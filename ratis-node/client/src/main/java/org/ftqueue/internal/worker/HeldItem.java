@@ -1,5 +1,7 @@
 package org.ftqueue.internal.worker;
 
+import org.ftqueue.internal.wire.queue.QueueOps;
+import org.ftqueue.internal.connection.Heartbeats;
 import static org.ftqueue.internal.connection.Answers.isRefused;
 
 import java.util.HashSet;
@@ -140,9 +142,13 @@ final class HeldItem {
         return state == State.ENDED;
     }
 
-    /** Begins to extend the lease. That goes on until the cluster has confirmed the end of this delivery, or the timeout has passed. */
-    void keepLease() {
-        extendLater();
+    /**
+     * Begins to extend the lease. That goes on until the cluster has confirmed the end of this delivery, or the timeout has passed.
+     *
+     * @param ageMillis the time since the take was sent. The lease may have run for that long, however late the answer is
+     */
+    void keepLease(long ageMillis) {
+        extendLater(ageMillis);
     }
 
     void start(Executor handlers) {
@@ -158,8 +164,8 @@ final class HeldItem {
 
     // ---- the lease
 
-    private void extendLater() {
-        long millis = loop.options().lease().toMillis() / EXTENSIONS;
+    private void extendLater(long ageMillis) {
+        long millis = Math.max(0, loop.options().lease().toMillis() / EXTENSIONS - ageMillis);
         extension = thread.schedule(handled ? Math.min(millis, EXTENSION_WHILE_WAITING_MILLIS) : millis, this::extend);
     }
 
@@ -171,7 +177,7 @@ final class HeldItem {
         long millis = Math.max(loop.options().lease().toMillis(), Math.min(mayRunMillis(), Lease.MAX_MILLIS));
         loop.client().dispatcher().heartbeats().send(new Extend(lease(), millis), cluster, this::extended);
         extension.cancel();
-        extendLater();
+        extendLater(0);
     }
 
     private void extended(Answer answer) {
@@ -236,13 +242,17 @@ final class HeldItem {
         if (overdue) {
             failed(new JobInterruptedError("the handler was interrupted"));
         } else {
-            beginAttempts(request);
+            beginAttempts(request, QueueOps.encode(request).length);
         }
         return !overdue;
     }
 
-    private void beginAttempts(QueueCommand request) {
+    private void beginAttempts(QueueCommand request, int bytes) {
         timer.cancel();
+        if (bytes >= Heartbeats.BULK_BYTES && !loop.client().dispatcher().heartbeats().expectBulk(cluster)) {
+            // This precedes the request, and gives the second connection a whole lease to open.
+            extend();
+        }
         attempts = new Attempts(
                 request,
                 TimeUnit.NANOSECONDS.toMillis(loop.client().dispatcher().nowNanos() - startedNanos));
@@ -324,7 +334,7 @@ final class HeldItem {
     // ---- deciding
 
     private void succeeded(QueueCommand acknowledgement) {
-        beginAttempts(acknowledgement);
+        beginAttempts(acknowledgement, call.acknowledgementBytes());
         decide(RunEvent.DONE, loop.phase());
     }
 
@@ -406,8 +416,13 @@ final class HeldItem {
 
     // ---- acknowledging and waiting
 
+    /** A large request takes no job. If its answer were missed, the question for it would wait again, while the new lease runs. */
     private void acknowledge() {
-        inItsTurn(() -> loop.acknowledge(attempts.request, cluster, this::acknowledged));
+        if (call.acknowledgementBytes() >= Heartbeats.BULK_BYTES) {
+            send();
+        } else {
+            inItsTurn(() -> loop.acknowledge(attempts.request, cluster, this::acknowledged));
+        }
     }
 
     private void send() {

@@ -71,12 +71,13 @@ public final class MergedPushes {
         }
     }
 
-    /** Throws {@link IllegalArgumentException} if the request is too large to be sent. */
-    static void requireSendable(QueueCommand request) {
+    /** Throws {@link IllegalArgumentException} if the request is too large to be sent. Returns its bytes. */
+    static int requireSendable(QueueCommand request) {
         int bytes = QueueOps.encode(request).length;
         if (bytes > Envelope.MAX_COMMAND_BYTES) {
             throw new IllegalArgumentException("the pushes of one job have at most 1 MiB, not " + bytes
                     + " bytes; use checkpoints, or save more often");
         }
+        return bytes;
     }
 }

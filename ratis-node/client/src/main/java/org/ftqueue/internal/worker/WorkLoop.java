@@ -1,5 +1,6 @@
 package org.ftqueue.internal.worker;
 
+import java.util.concurrent.TimeUnit;
 import static org.ftqueue.internal.connection.Answers.isRefused;
 
 import java.time.Duration;
@@ -321,7 +322,7 @@ public final class WorkLoop {
         holds.askedFor();
         emptiedAt = Optional.empty();
         if (outcome instanceof Outcome.Applied applied) {
-            begin(take, applied.reply(), applied.position());
+            begin(take, applied.reply(), applied.position(), wait.attemptNanos());
             takeAgain();
             return;
         }
@@ -368,7 +369,7 @@ public final class WorkLoop {
         }
     }
 
-    private void begin(QueueCommand.TakeItems take, byte[] reply, Position at) {
+    private void begin(QueueCommand.TakeItems take, byte[] reply, Position at, long sentNanos) {
         List<WorkItem> items = requests.items(reply);
         emptiedAt = items.size() < take.take().count() ? Optional.of(at) : Optional.empty();
         if (left == 0) {
@@ -376,34 +377,35 @@ public final class WorkLoop {
             return;
         }
         takes++;
+        long ageMillis = TimeUnit.NANOSECONDS.toMillis(client.dispatcher().nowNanos() - sentNanos);
         Optional<WorkItem> suspect = loneRuns.suspectAmong(items);
         if (suspect.isPresent()) {
-            beginAlone(suspect.get(), items);
+            beginAlone(suspect.get(), items, ageMillis);
             return;
         }
         for (WorkItem each : items) {
-            hold(new HeldItem(this, thread, each, takes)).start(handlers);
+            hold(new HeldItem(this, thread, each, takes), ageMillis).start(handlers);
         }
     }
 
     /** Gives back the other items of the take, and also the suspect if another one has the turn. */
-    private void beginAlone(WorkItem suspect, List<WorkItem> items) {
+    private void beginAlone(WorkItem suspect, List<WorkItem> items, long ageMillis) {
         HeldItem item = new HeldItem(this, thread, suspect, takes);
         boolean hasTurn = loneRuns.beginTurn(item);
         emptiedAt = Optional.empty();
         endAfter(requests.returnUntouched(
                 items.stream().filter(each -> !hasTurn || !each.equals(suspect)).toList()));
         if (hasTurn) {
-            hold(item);
+            hold(item, ageMillis);
             loneRuns.decide();
         }
     }
 
-    private HeldItem hold(HeldItem item) {
+    private HeldItem hold(HeldItem item, long ageMillis) {
         left--;
         running++;
         held.add(item);
-        item.keepLease();
+        item.keepLease(ageMillis);
         return item;
     }
 
@@ -556,6 +558,7 @@ public final class WorkLoop {
         QueueCommand.TakeItems take = requests.take(1, open);
         List<QueueCommand> both =
                 Stream.concat(operations.stream(), Stream.of(take)).toList();
+        long sentNanos = client.dispatcher().nowNanos();
         requests.send(new Transaction(both), cluster)
                 .thenAccept(outcome -> {
                     if (outcome instanceof Outcome.Applied applied) {
@@ -564,7 +567,7 @@ public final class WorkLoop {
                         Outcome own = acknowledgement instanceof Transaction
                                 ? outcome
                                 : new Outcome.Applied(applied.position(), replies.get(0));
-                        begin(take, taken, applied.position());
+                        begin(take, taken, applied.position(), sentNanos);
                         exchanged.accept(own);
                     } else {
                         // It may be the take that was refused.

@@ -19,6 +19,8 @@ final class BulkTrial {
     private final GuardedQueues queues = new GuardedQueues(cluster);
     private final WorkerHistory history = new WorkerHistory(cluster::nowNanos);
 
+    private int sessionsAtTheStart;
+
     private BulkTrial() {}
 
     /** A failure has the trace. */
@@ -29,6 +31,8 @@ final class BulkTrial {
             new BulkTrial().run(language, script, BulkTrial::eachJobRunsOnce);
             new BulkTrial().run(language, script, BulkTrial::aDeadWorkerKeepsNothing);
         }
+        new BulkTrial().run(language, "bulk results", BulkTrial::aLateTakeKeepsItsLease);
+        new BulkTrial().run(language, "bulk results", BulkTrial::theSecondSessionPrecedesTheFirstDueExtension);
         new BulkTrial().run(language, "push results small", BulkTrial::smallResultsNeedOneSession);
     }
 
@@ -38,6 +42,7 @@ final class BulkTrial {
         queues.add("jobs", "sleep 100; " + script, PushOptions.NONE);
         queues.add("jobs", "sleep 9000", PushOptions.NONE);
         cluster.holdLargeRequests(20 * SECOND);
+        sessionsAtTheStart = cluster.sessions();
         try (SimulatedWorkers workers = language.join(cluster, history, 1)) {
             workers.start(0, TWO_SLOTS);
             cluster.pass(SECOND / 2);
@@ -54,6 +59,22 @@ final class BulkTrial {
         cluster.pass(MINUTE);
         assertThat(history.deliveries()).hasSize(2).allMatch(each -> each.ends().equals(List.of("done")));
         assertThat(queues.items()).isEmpty();
+    }
+
+    /** The take is executed after its deadline, and then large requests wait again. */
+    private void aLateTakeKeepsItsLease(SimulatedWorkers workers) {
+        queues.add("jobs", "sleep 5000", PushOptions.NONE);
+        cluster.pass(19 * SECOND + 450);
+        cluster.holdLargeRequests(20 * SECOND);
+        cluster.pass(MINUTE);
+        assertThat(history.deliveries())
+                .hasSize(3)
+                .allMatch(each -> each.lease().endsWith("-1") && each.ends().equals(List.of("done")));
+    }
+
+    private void theSecondSessionPrecedesTheFirstDueExtension(SimulatedWorkers workers) {
+        assertThat(cluster.sessions()).isEqualTo(sessionsAtTheStart + 2);
+        cluster.pass(MINUTE);
     }
 
     private void aDeadWorkerKeepsNothing(SimulatedWorkers workers) {

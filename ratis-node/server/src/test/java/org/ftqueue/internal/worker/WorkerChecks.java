@@ -28,10 +28,6 @@ record WorkerChecks(
         checkResults(job, done);
         checkEffects(job, deliveries, done);
         deliveries.forEach(each -> checkEnds(job, each));
-        if (conditions.isCalm()) {
-            deliveries.forEach(each ->
-                    checkLease(job, each, done && each.equals(deliveries.get(deliveries.size() - 1))));
-        }
         long reports =
                 deliveries.stream().filter(each -> each.ends().contains("done")).count();
         require(reports <= (done ? 1 : 0), job, "is reported as done more often than it was acknowledged");
@@ -78,20 +74,8 @@ record WorkerChecks(
                         || !(ends.contains("failed") || ends.contains("dead")),
                 job,
                 "has failed without a cause in delivery " + delivery.lease());
-    }
-
-    /**
-     * Behind a large request, a take or an acknowledgement can outlast the client's deadline. The worker cannot extend a lease of which
-     * it has not heard yet, and it takes a lease for lost that its own first acknowledgement has used up.
-     *
-     * @param acknowledged whether the cluster has applied the acknowledgement of this delivery
-     */
-    private void checkLease(RandomJob job, Delivery delivery, boolean acknowledged) {
         require(
-                !delivery.ends().contains("lost")
-                        || (job.isDeaf() && delivery.isFirst())
-                        || history.beganLate(delivery)
-                        || acknowledged,
+                !conditions.isCalm() || !ends.contains("lost") || (job.isDeaf() && delivery.isFirst()),
                 job,
                 "has lost the lease " + delivery.lease() + " without an outage");
     }

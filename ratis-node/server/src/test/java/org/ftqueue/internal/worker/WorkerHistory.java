@@ -2,7 +2,6 @@ package org.ftqueue.internal.worker;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.ftqueue.client.WorkListener;
 
 /** What {@link SimulatedWorkers} have done and reported. The test's thread and the handlers use it in turns, never at once. */
@@ -38,28 +36,11 @@ final class WorkerHistory {
     private final List<String> trace = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
 
-    /** The leases that had expired before their handlers began. */
-    private final Set<String> late = new HashSet<>();
-
-    private Predicate<String> isLeased = id -> true;
-
     WorkerHistory(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** From now on, asks at the start of each handler whether the job with that id is still leased. */
-    void watchLeases(Predicate<String> leased) {
-        isLeased = leased;
-    }
-
-    boolean beganLate(Delivery delivery) {
-        return late.contains(delivery.lease());
-    }
-
     void began(int worker, String lease, String id, String script) {
-        if (!isLeased.test(id)) {
-            late.add(lease);
-        }
         note("worker " + worker + " begins " + lease + ": " + script);
         if (deliveries.put(lease, new Delivery(worker, lease, id, script, new ArrayList<>(), new ArrayList<>()))
                 != null) {

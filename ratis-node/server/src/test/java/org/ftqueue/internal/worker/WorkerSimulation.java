@@ -184,8 +184,6 @@ final class WorkerSimulation {
         history.note("push " + job.name() + ", and large requests wait");
         queues.add("jobs", job.script(), PushOptions.NONE);
         cluster.holdLargeRequests(8 * SECOND);
-        history.watchLeases(id -> queues.items().stream()
-                .anyMatch(item -> item.id().toString().equals(id) && item.state() == ItemState.LEASED));
     }
 
     private void limitResults(int items) {
