@@ -101,6 +101,9 @@ class Item:
     batch: str | None = field(default=None, kw_only=True)
     #: When this delivery began, by the cluster's clock; 0 if unknown.
     _taken_millis: int = field(default=0, kw_only=True, repr=False, compare=False)
+    #: How many earlier attempts have ended by an expired lease; and if any has, whether its queue allows no further attempt.
+    _expired_leases: int = field(default=0, kw_only=True, repr=False, compare=False)
+    _is_last_attempt: bool = field(default=False, kw_only=True, repr=False, compare=False)
     _saved: dict[str, bytes] = field(default_factory=dict, kw_only=True, repr=False, compare=False)
 
     @property

@@ -110,7 +110,7 @@ class Worker:
         self._waiting = WaitingResults(options.queues, options.parallel)
         self._settlement = Settlement(engine, options, self)
         self._saves = Saves(engine, self, self._settlement.store)
-        self._lone_runs = LoneRuns(self, engine.post, None if options.in_processes else process)
+        self._lone_runs = LoneRuns(self, engine.post, options, process)
         self._changed = asyncio.Event()
         self._stopped_at = self._grace_ends_at = self._hurried_at = math.inf
         self._stop_flag = options.stop
@@ -266,7 +266,7 @@ class Worker:
             self._interrupt(run)
         elif late > (GRACE_SECONDS if self._stopped else _STUCK_SECONDS) and run not in self._stuck:
             self._stuck[run] = None
-            self._lone_runs.end_turn(run)
+            self._lone_runs.end_limit(run)
             log.error("the handler of item %s is stuck: it still runs %.0f s after its timeout", str(run), late)
             self._note_change()
 
@@ -309,7 +309,7 @@ class Worker:
                 self._ahead.went_back()
                 continue
             if (lone := self._lone_runs).turn:
-                self._report_if_idle()
+                self._report_jobs()
             slots = 0 if lone.turn else min(self._options.parallel - self._busy, lone.most_in_a_take)
             free = int(min(self._left, slots)) - sum(self._takes)
             may_take = free > 0 and not self._stopped and len(self._takes) < (_MOST_TAKES if self._plenty else 1)
@@ -396,8 +396,8 @@ class Worker:
         if ahead and len(runs) >= count:
             self._ahead.add(runs[count:], self._now(), runs[0].extend_at)
         self._plenty = not (self._emptied or options.fair or self._ahead.waiting or self._ahead.wanted(self._now()))
-        if (suspect := self._lone_runs.suspect_among(items)) and not self._stopped:
-            await self._begin_alone(next(run for run in runs if run.id == suspect.id), runs)
+        if (suspects := self._lone_runs.suspects_among(runs, self._busy)) and not self._stopped:
+            await self._begin_suspects(suspects, runs)
             return
         for run in runs[:count]:
             self._begin(run)
@@ -420,14 +420,32 @@ class Worker:
         run.lease_from = self._engine.dispatcher.replacements
         return run
 
-    async def _begin_alone(self, suspect: Run, runs: list[Run]) -> None:
-        """Gives back the other items of the take, and also the suspect if another one has the turn."""
+    async def _begin_suspects(self, suspects: list[Run], runs: list[Run]) -> None:
+        """Gives back the other items of the take, and also the suspects if others have the turn."""
         self._plenty = False
-        if self._lone_runs.begin_turn(suspect):
-            runs.remove(suspect)
-            self._hold(suspect)
+        if self._lone_runs.begin_turn(suspects):
+            for run in suspects:
+                self._hold(run)
+            runs = [run for run in runs if run not in self._runs]
             self._lone_runs.decide()
         await self._give_back(runs)
+
+    def _return_unstarted(self, runs: list[Run]) -> None:
+        """Gives back held items as if they had never been taken. Meanwhile, they count as a take for no handler."""
+
+        async def give_back() -> None:
+            try:
+                await self._give_back(runs)
+            finally:
+                self._takes.remove(0)
+                self._changed.set()
+
+        for run in runs:
+            run.leave_handler()
+            del self._runs[run]
+        self._busy -= len(runs)
+        self._takes.append(0)
+        self._spawn(give_back())
 
     async def _give_back(self, runs: Collection[Run]) -> None:
         """Returns items that have not begun, uncounted and without a line in the log."""
@@ -444,14 +462,14 @@ class Worker:
         # Jobs may have arrived while the worker took none.
         self._emptied = False
         self._note_change()
-        self._report_if_idle()
+        self._report_jobs()
 
-    def _report_if_idle(self) -> None:
-        if not self._takes and all(run is self._lone_runs.suspect or run in self._stuck for run in self._runs):
-            self._lone_runs.note_idle()
+    def _report_jobs(self) -> None:
+        if not self._takes:
+            self._lone_runs.report(self._busy - len(self._stuck), len(self._runs) - len(self._stuck))
 
     def _saved(self, run: Run) -> None:
-        self._lone_runs.end_turn(run)
+        self._lone_runs.end_limit(run)
 
     def _must_not_wait(self) -> bool:
         """Tells whether empty queues decide something, and no handler is left whose results could fill them."""
@@ -495,7 +513,7 @@ class Worker:
         if not run.awaits_handler:
             return
         run.leave_handler()
-        self._lone_runs.end_turn(run)
+        self._lone_runs.end_limit(run)
         self._stuck.pop(run, None)
         self._busy -= 1
         self._ahead.job_ended(raised is None, self._now() - run.taken_at)

@@ -9,8 +9,7 @@ from contextlib import ExitStack
 from unittest import mock
 
 from ftqueue import Tasks, current_item
-from ftqueue._worker import _ahead, _rules
-from ftqueue._worker._lone_runs import _crashes
+from ftqueue._worker import _ahead
 from tests import LIMIT, eventually, start_python
 from tests.clock import virtual_clock
 from tests.cluster.nodes import WithNodes
@@ -125,7 +124,7 @@ class AheadTest(WithNodes):
         self.assertEqual(self.start(until_empty=True), 0)
         self.assert_runs(range(JOBS))
 
-    def test_a_killed_worker_makes_none_a_dead_letter_or_a_suspect(self):
+    def test_a_killed_worker_makes_none_a_dead_letter(self):
         self.client.configure(self.label, max_deliveries=2)
         with start_python(PROGRAM, self.label, str(SLOW), stdin=subprocess.PIPE) as worker:
             try:
@@ -136,4 +135,4 @@ class AheadTest(WithNodes):
         eventually(lambda: not self.client.details(self.label).leased)
         again = self.client.take(self.label, 1 + AHEAD)
         self.assertEqual([each.id for each in again], list(self.ids[SLOW : SLOW + 1 + AHEAD]))
-        self.assertFalse(any(_rules.alone_millis(_crashes(each)) for each in again))
+        self.assertEqual({(each._expired_leases, each._is_last_attempt) for each in again}, {(1, True)})

@@ -140,6 +140,16 @@ class TasksTest(WithNodes):
         self.assertRaisesRegex(JobFailedError, "is dead: never", never.result, wait=LIMIT)
         self.assertEqual(self.client.details(self.label).outcomes.failed, 2 + 3 + 1)
 
+    def test_the_last_delivery_of_a_task_runs_alone_after_an_expired_lease(self):
+        self.client.create(self.label)
+        jobs = [self.define(f"at-most-{most}", lambda: None, max_deliveries=most).enqueue() for most in (2, 3)]
+        self.client.take(self.label, 2, lease=1)
+        eventually(lambda: self.client.details(self.label).ready == 2)
+        with self.assertLogs("ftqueue", "WARNING") as logs:
+            self.tasks.work(until_empty=True, parallel=4)
+        (alone,) = [line for line in logs.output if "possible crash" in line]
+        self.assertRegex(alone, f"item {jobs[0].id} .* runs alone after 1 possible crash:")
+
     def test_old_workers_leave_new_jobs_to_new_workers_and_bury_garbage(self):
         newer = self.new_tasks(keep_done=60)
         jobs = [

@@ -140,6 +140,8 @@ class GoldenTest(unittest.TestCase):
         self.assertEqual(commands.take(1).decode(golden("reply-taken")), [taken])
         grouped = Item(b"42", LEASE, "3-1042", "jobs", 1, {}, None, None, "ann")
         self.assertEqual(commands.take(1).decode(golden("reply-taken-group")), [grouped])
+        (suspect,) = commands.take(1).decode(golden("reply-taken-expired"))
+        self.assertEqual((suspect, suspect._expired_leases, suspect._is_last_attempt), (grouped, 2, True))
         transaction = commands.transaction([commands.ack(LEASE), commands.push(1, "42")])
         self.assertEqual(transaction.decode(golden("reply-transaction")), [None, Pushed(True, 1)])
 

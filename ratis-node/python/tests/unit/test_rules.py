@@ -5,7 +5,7 @@ from pathlib import Path
 
 from ftqueue import Lease, Reason, RejectedError, commands
 from ftqueue._worker import _causes
-from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, alone_millis, decide
+from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, decide, limit_millis, most_jobs
 
 CASES = Path(__file__).parents[3] / "client/src/test/resources/run-rules.txt"
 
@@ -28,10 +28,11 @@ class RulesTest(unittest.TestCase):
             state = {name: int(value or 1) for name, _, value in (word.partition("=") for word in words.split())}
             self.assertEqual(decision(cause, worker, **state), expected, (cause, worker, words))
 
-    def test_crashes_give_the_time_alone(self):
-        self.assertTrue(rows(2))
-        for crashes, millis in rows(2):
-            self.assertEqual(alone_millis(int(crashes)), int(millis), crashes)
+    def test_expired_leases_limit_the_jobs_of_the_process(self):
+        self.assertTrue(rows(5))
+        for slots, expired, last, *expected in rows(5):
+            most = most_jobs(int(slots), int(expired), last == "yes")
+            self.assertEqual([str(most), str(limit_millis(int(expired))) if most else ""], expected, (slots, expired, last))
 
     def test_each_refusal_gets_its_cause(self):
         self.assertTrue(rows(3))

@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 
 from .._connection._engine import own_engines
 from .._connection._failures import portable
+from .._wire._task_bodies import task_of
 from .._worker import _deaths
 from .._worker._handler_process import HandlerProcess
 from .._worker._limits import Limits
@@ -25,6 +26,7 @@ from .._worker._run import run_of
 from .._worker._work_item import WorkItem, handled
 from .._worker._work_options import Application, WorkOptions
 from ..errors import RejectedError
+from ..items import Item
 from ._hooks import Hooks
 from ._periodic import Periodic, Schedules
 from ._task_queues import TaskQueues
@@ -69,6 +71,7 @@ class TaskWorker:
             self.databases,
             holds_takes=delivers_again,
             takes_ahead=delivers_again,
+            is_last_attempt=self._is_last_attempt,
         )
         given = {"fair": len(queues) > 1, **given, "_application": application}
         # Not a copy, which would share mutable values such as Sentry's scope. But an initializer sets variables for the jobs.
@@ -88,6 +91,10 @@ class TaskWorker:
         if launch and (report := application.faults.report()):
             print(f"error: {report}", file=sys.stderr)
             sys.exit(_BROKEN_DEPLOYMENT)
+
+    def _is_last_attempt(self, item: Item) -> bool:
+        name = task_of(item.body)
+        return any(each.name == name and each.limits.used_up(item.deliveries) for each in self.tasks)
 
     def _handle(self, inherits: bool, item: WorkItem) -> None:
         context = copy_context() if inherits else run_of(item).span_context.copy()

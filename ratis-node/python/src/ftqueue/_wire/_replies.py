@@ -13,7 +13,7 @@ _LEASE_ID_LABEL = struct.Struct(">IQIIQIB")
 _STATE_DELIVERIES_LENGTH = struct.Struct(">BII")
 _NUMBER = struct.Struct(">q")
 _ATTRIBUTES_BODY = struct.Struct(">HI")
-_PUSHED_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _CHECKPOINTS = 1, 4, 5, 6, 7, 82
+_PUSHED_AT, _HOLDER, _FAILURE, _GROUP, _BATCH, _EXPIRED_LEASES, _CHECKPOINTS = 1, 4, 5, 6, 7, 11, 82
 
 
 def nothing(reply: bytes) -> None:
@@ -93,6 +93,8 @@ def _taken_item(reader: Reader) -> Item:
     group, batch = _text(tags, _GROUP), _text(tags, _BATCH)
     item = Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group, batch=batch)
     item._taken_millis = int.from_bytes(tags.get(_HOLDER, b"")[:8], "big")
+    if _EXPIRED_LEASES in tags:
+        item._expired_leases, item._is_last_attempt = tags[_EXPIRED_LEASES][0], bool(tags[_EXPIRED_LEASES][1])
     if _CHECKPOINTS in tags:
         item._saved = _checkpoints.decode(tags[_CHECKPOINTS])
     return item

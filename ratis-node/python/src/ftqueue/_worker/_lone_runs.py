@@ -1,13 +1,13 @@
-"""Lets a suspect, a job that may have killed its worker twice, run alone. Java's `LoneRuns` is the same.
+"""Finds the job that kills its process by halving. Java's `LoneRuns` is the same.
 
-A crash uses up a delivery of each job that the process holds, also of one that only waits. So the suspect starts when no worker
-of the process holds or awaits another job.
+A crash uses up a delivery of each job that the process holds, also of one that only waits. So a suspect, a job with
+`_rules.most_jobs`, stops all takes of the process. It starts together with equal suspects of its take, when no worker awaits a
+job and few enough run. The takes go on only after these runs, since a take could bring a job in its last attempt.
 """
 
 import logging
 import math
 from collections.abc import Callable, Sequence
-from functools import partial
 from typing import Protocol
 
 from ..items import Item
@@ -16,8 +16,8 @@ from ._causes import TakenBackError
 from ._process_turns import ProcessTurns, Turn
 from ._rules import Action, Cause, Phase
 from ._run import Run
+from ._work_options import WorkOptions
 
-_LEASE_EXPIRED = "lease expired"
 _MOST_REMEMBERED = _MOST_IN_A_TAKE = 10_000
 
 log = logging.getLogger("ftqueue")
@@ -33,31 +33,31 @@ class Owner(Protocol):
 
     def _ended(self, run: Run, raised: BaseException | None) -> None: ...
 
+    def _return_unstarted(self, runs: list[Run]) -> None: ...
+
     def _turn_changed(self) -> None: ...
 
 
-def _crashes(item: Item) -> int:
-    """Only the last failure is stored, so it stands for all."""
-    return item.deliveries - 1 if item.failure and item.failure.reason == _LEASE_EXPIRED else 0
-
-
 class LoneRuns:
-    """Confined to the engine's thread, but for what a `Member` has. Without a `process`, no job is a suspect."""
+    """Confined to the engine's thread, but for what a `Member` has. Jobs in processes of their own are no suspects."""
 
-    def __init__(self, worker: Owner, post: Callable[[Callable[[], object]], None], process: ProcessTurns | None) -> None:
-        self._worker, self._post, self._now = worker, post, _clock.now
-        self._process, self._exempt = process or ProcessTurns(), process is None
+    def __init__(
+        self, worker: Owner, post: Callable[[Callable[[], object]], None], options: WorkOptions, process: ProcessTurns
+    ) -> None:
+        self._worker, self._post, self._now, self._options = worker, post, _clock.now, options
+        self._process, self.slots = ProcessTurns() if options.in_processes else process, options.parallel
         #: How often each suspect has gone back, since other jobs ran. The longest ago is first.
         self._returns: dict[str, int] = {}
-        #: The turn of any worker's suspect, as far as this worker has heard. It stops all takes.
+        #: The turn of any worker's suspects, as far as this worker has heard. It stops all takes.
         self.turn: Turn | None = None
-        #: This worker's suspect, while it has the turn.
-        self.suspect: Run | None = None
+        #: This worker's suspects, while they have the turn. The first decides whether all wait.
+        self._suspects: dict[Run, None] = {}
+        self._crashes = self._most_jobs = 0
         self._waits = self.waited_in_vain = False
         self._waited_millis = 0.0
-        #: When the wait of the suspect ends, or its time alone.
+        #: When the wait of the suspects ends, or their limit.
         self._due_at = self._in_vain_until = math.inf
-        #: The jobs that come with a suspect go back. So takes begin again at one job, and double.
+        #: The jobs that come with a suspect go back. So takes begin again at its most jobs, and double.
         self.most_in_a_take = _MOST_IN_A_TAKE
 
     def __enter__(self) -> None:
@@ -65,8 +65,7 @@ class LoneRuns:
         self.turn = self._process.current
 
     def __exit__(self, *error: object) -> None:
-        if self.suspect:
-            self.end_turn(self.suspect)
+        self._end_turn()
         self._process.leave(self)
 
     def turn_changed(self) -> None:
@@ -76,86 +75,114 @@ class LoneRuns:
         self.turn = self._process.current
         self._worker._turn_changed()
 
-    def suspect_among(self, items: Sequence[Item]) -> Item | None:
-        """Returns the first suspect among the items of a take."""
-        for item in () if self._exempt else items:
-            if item.failure and _rules.alone_millis(_crashes(item)):
-                self.most_in_a_take = 1
-                return item
-        if items:
-            self.most_in_a_take = min(2 * self.most_in_a_take, _MOST_IN_A_TAKE)
-        return None
+    def _most_jobs_of(self, item: Item) -> int:
+        if not item._expired_leases or self._options.in_processes:
+            return 0
+        is_last = item._is_last_attempt or self._options.application.is_last_attempt(item)
+        return _rules.most_jobs(self._process.slots(), item._expired_leases, is_last)
 
-    def begin_turn(self, run: Run) -> bool:
-        """Stops the takes of the process for this suspect; `decide` must follow. Returns False if another one has the turn."""
-        begun = self._process.begin(partial(self._post, partial(self._start, run)))
+    def suspects_among(self, runs: Sequence[Run], running: int) -> list[Run]:
+        """Returns the first suspect of a take, and as many equal ones as may run with it beside so many running jobs."""
+        for at, first in enumerate(runs):
+            if most := self._most_jobs_of(first.item):
+                self.most_in_a_take = most
+                later = (each for each in runs[at + 1 :] if each.item._expired_leases == first.item._expired_leases)
+                return [first, *(each for each in later if self._most_jobs_of(each.item) == most)][: max(1, most - running)]
+        if runs:
+            self.most_in_a_take = min(2 * self.most_in_a_take, _MOST_IN_A_TAKE)
+        return []
+
+    def begin_turn(self, runs: list[Run]) -> bool:
+        """Stops the takes of the process for these suspects; `decide` must follow. Returns False if others have the turn."""
+        most = self._most_jobs_of(runs[0].item)
+        begun = self._process.begin(self, most == 1)
         self.turn = self._process.current
         if begun:
-            self.suspect, self._waits, self._waited_millis = run, True, 0
+            self._suspects, self._waits, self._waited_millis = dict.fromkeys(runs), True, 0
+            self._crashes, self._most_jobs = runs[0].item._expired_leases, most
         return begun
 
-    def note_idle(self) -> None:
-        """Tells the process that this worker holds no job but its suspect, and awaits none."""
-        if self.turn:
-            self._process.note_idle(self, self.turn)
+    def report(self, running: int, held: int) -> None:
+        """Tells the process that this worker awaits no job. Both numbers include its suspects, which start if they fit."""
+        if not self.turn:
+            return
+        self._process.report(self, self.turn, (held if self.turn.is_for_one else running) - len(self._suspects))
+        # Asking for the phase notices a stop, which gives the suspects back.
+        if not (self._waits and self._worker._phase is Phase.WORKING) or (others := self._process.other_jobs(self.turn)) is None:
+            return
+        free, suspects = self._most_jobs - others, list(self._suspects)
+        if surplus := suspects[max(1, free) :]:
+            self._suspects = dict.fromkeys(suspects[: max(1, free)])
+            self._worker._return_unstarted(surplus)
+        elif free > 0:
+            self._start()
 
     def is_waiting(self, run: Run) -> bool:
-        return run is self.suspect and self._waits
+        return self._waits and run in self._suspects
 
     def watch(self, now: float) -> None:
         if now >= self._in_vain_until:
             self.waited_in_vain, self._in_vain_until = False, math.inf
-        if self.suspect and now >= self._due_at:
+        if self._suspects and now >= self._due_at:
             if self._waits:
                 self.decide()
             else:
-                self.end_turn(self.suspect)
+                self._end_turn()
 
     def decide(self) -> None:
-        """Carries out what the rules say of the suspect that waits, if there is one."""
-        phase, run = self._worker._phase, self.suspect
-        if not (run and self._waits):
+        """Carries out what the rules say of the suspects that wait, if there are any."""
+        phase = self._worker._phase
+        if not self._waits:
             return
-        crashes, returned = _crashes(run.item), self._returns.get(run.id, 0)
+        first, crashes = next(iter(self._suspects)), self._crashes
+        company = "alone" if self._most_jobs == 1 else f"among at most {self._most_jobs} jobs"
+        company += f" after {crashes} possible {'crash' if crashes == 1 else 'crashes'}"
+        returned = self._returns.get(first.id, 0)
         job = _rules.Deliveries(crashes + 1, returned, lambda _: 0, None, False)
         wait = _rules.Wait(self._waited_millis, 0, self._process.is_wait_futile())
         action, millis = decision = _rules.decide(Cause.NOT_ALONE, phase, job, wait)
         if action is Action.WAIT:
             line = (
-                "item %s runs alone after %d possible crashes: the process takes no other job while it waits up to %d s for the"
-                " running ones, and then until its end, its first checkpoint, or for %d s"
+                "item %s runs %s: the process takes no other job while it waits up to %d s for the running ones,"
+                " and then until its end, its first checkpoint, or for %d s"
             )
-            log.warning(line, str(run), crashes, millis // 1000, _rules.alone_millis(crashes) // 1000)
+            log.warning(line, str(first), company, millis // 1000, _rules.limit_millis(crashes) // 1000)
             self._waited_millis += millis
             self._due_at = self._now() + millis / 1000
             return
         if self._waited_millis and phase is Phase.WORKING:
             self.waited_in_vain, self._in_vain_until = True, self._now() + millis / 1000
         if action is Action.START:
-            line = "item %s has gone back %d times to run alone, and now starts beside the jobs that still run, %s"
-            log.warning(line, str(run), returned, "since they may be waiting for it")
-            self._start(run)
-        else:
-            self._remember(run.id, returned + 1)
+            line = "item %s has gone back %d times, and now starts beside the jobs that still run, %s"
+            log.warning(line, str(first), returned, "since they may be waiting for it")
+            self._start()
+            return
+        self._waits = False
+        obstacle = "other jobs still run" if phase is Phase.WORKING else "the worker stops"
+        for run in list(self._suspects):
+            self._count_return(run.id)
             run.decided = Cause.NOT_ALONE, decision
-            obstacle = "other jobs still run" if phase is Phase.WORKING else "the worker stops"
-            self._worker._ended(run, TakenBackError(f"it must run alone after {crashes} possible crashes, but {obstacle}"))
+            self._worker._ended(run, TakenBackError(f"it must run {company}, but {obstacle}"))
 
-    def _remember(self, item_id: str, count: int) -> None:
-        self._returns.pop(item_id, None)
-        self._returns[item_id] = count
+    def _count_return(self, item_id: str) -> None:
+        self._returns[item_id] = self._returns.pop(item_id, 0) + 1
         if len(self._returns) > _MOST_REMEMBERED:
             del self._returns[next(iter(self._returns))]
 
-    def _start(self, run: Run) -> None:
-        # Asking for the phase notices a stop, which gives the suspect back.
-        if self._worker._phase is Phase.WORKING and self.is_waiting(run):
-            self._waits, self._due_at = False, self._now() + _rules.alone_millis(_crashes(run.item)) / 1000
+    def _start(self) -> None:
+        self._waits, self._due_at = False, self._now() + _rules.limit_millis(self._crashes) / 1000
+        for run in list(self._suspects):
             self._returns.pop(run.id, None)
             self._worker._start(run)
 
-    def end_turn(self, run: Run) -> None:
-        """Lets the takes of the process go on, if this run has stopped them."""
-        if run is self.suspect:
-            self.suspect = None
+    def end_limit(self, run: Run) -> None:
+        """Ends the limit of this run, if it has one. With the last one, the takes of the process go on."""
+        if len(self._suspects) == 1 and run in self._suspects:
+            self._end_turn()
+        else:
+            self._suspects.pop(run, None)
+
+    def _end_turn(self) -> None:
+        if self._suspects:
+            self._suspects, self._waits = {}, False
             self._process.end()

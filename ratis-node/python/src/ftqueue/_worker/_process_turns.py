@@ -1,26 +1,30 @@
-"""The workers whose jobs run in one process, and the one job that may have it to itself. Java's `ProcessTurns` is the same."""
+"""The workers of one process, and the one whose suspects may stop their takes. Java's `ProcessTurns` is the same."""
 
 import os
 import threading
-from collections.abc import Callable
 from typing import Protocol
 
 
 class Member(Protocol):
     """A worker. Any thread uses it."""
 
-    #: One of its jobs has lately waited in vain to be alone.
+    #: One of its jobs has lately waited in vain for other jobs to end.
     waited_in_vain: bool
+    slots: int
 
     def turn_changed(self) -> None:
-        """Says that a turn has begun or ended. Does not block."""
+        """Says that a turn has begun or ended, or that the `other_jobs` of its own turn have changed. Does not block."""
 
 
 class Turn:
-    """The time from when one job stops all takes of the process, until they go on."""
+    """The time from when the suspects of one take stop all takes of the process, until they go on."""
 
-    def __init__(self, busy: set[Member], all_idle: Callable[[], None]) -> None:
-        self.busy, self.all_idle = busy, all_idle
+    def __init__(self, owner: Member, is_for_one: bool, unheard: set[Member]) -> None:
+        #: One job is to be alone. Then finished jobs count too, until they are settled.
+        self.is_for_one = is_for_one
+        #: The unheard workers may still get jobs.
+        self.owner, self.unheard = owner, unheard
+        self.other_jobs: dict[Member, int] = {}
 
 
 class ProcessTurns:
@@ -43,23 +47,33 @@ class ProcessTurns:
         with self._lock:
             self._members.pop(worker, None)
             if self.current:
-                self.note_idle(worker, self.current)
+                self.report(worker, self.current, 0)
 
-    def begin(self, all_idle: Callable[[], None]) -> bool:
-        """Begins a turn, unless another job has one. `all_idle` runs on any thread, when each worker has called `note_idle`."""
+    def slots(self) -> int:
+        """Returns the slots of all workers."""
+        with self._lock:
+            return sum(each.slots for each in self._members)
+
+    def begin(self, owner: Member, is_for_one: bool) -> bool:
+        """Begins a turn and returns True, unless another worker has one."""
         with self._lock:
             if self.current:
                 return False
-            self._change_to(Turn(set(self._members), all_idle))
+            self._change_to(Turn(owner, is_for_one, set(self._members)))
             return True
 
-    def note_idle(self, worker: Member, turn: Turn) -> None:
-        """Notes that a worker knows of this turn, holds no other job, and awaits none."""
+    def report(self, worker: Member, turn: Turn, jobs: int) -> None:
+        """Notes that a worker knows of this turn, awaits no job, and has so many beside the turn's suspects."""
         with self._lock:
-            if worker in turn.busy:
-                turn.busy.remove(worker)
-                if not turn.busy:
-                    turn.all_idle()
+            turn.unheard.discard(worker)
+            before, turn.other_jobs[worker] = turn.other_jobs.get(worker), jobs
+            if jobs != before and worker is not turn.owner:
+                turn.owner.turn_changed()
+
+    def other_jobs(self, turn: Turn) -> int | None:
+        """Returns the sum of the reports, which can only fall; None until each worker has reported."""
+        with self._lock:
+            return None if turn.unheard else sum(turn.other_jobs.values())
 
     def end(self) -> None:
         """Only for the worker that has begun the current turn."""

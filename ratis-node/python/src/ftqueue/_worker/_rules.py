@@ -20,10 +20,12 @@ _SHORTEST_UNCOUNTED = 1_000
 #: The first and the longest delay.
 _AFTER_A_WAIT, _OVERSIZED = (5_000, 600_000), (60_000, 86_400_000)
 _WAIT_TO_BE_ALONE = (5_000, 40_000)
-_CRASHES_UNTIL_ALONE, _FIRST_ALONE = 2, 60_000
+_FIRST_ALONE = 60_000
+#: One crash, such as a `kill -9`, is too common to suspect the jobs that it has hit.
+_SUSPICIOUS_CRASHES = 2
 #: The jobs that still run may wait for the suspect. So it starts beside them after so many returns; each crash doubles that.
 _FIRST_MOST_RETURNS = 3
-#: Ordinary failures count as possible crashes too, so without this bound a healthy job could wait for days.
+#: Without this bound, a healthy job could wait for days after a series of outages.
 _MOST_RETURNS = 12
 #: Other jobs get so many times as long as a suspect has held them up.
 _OTHERS_SHARE = 4
@@ -44,7 +46,7 @@ class Cause(Enum):
     BLOCKED = auto()
     BLOCKED_CHECKPOINT = auto()
     FULL_GROUP = auto()
-    #: The job must run alone and has not started, since its process holds other jobs. Of its `Deliveries`, all counted ones
+    #: The job has not started, since its process would exceed its `most_jobs`. Of its `Deliveries`, all counted ones
     #: before this are crashes, and the uncounted ones are its returns for this cause.
     NOT_ALONE = auto()
 
@@ -122,13 +124,20 @@ def decide(cause: Cause, worker: Phase, job: Deliveries, wait: Wait) -> Decision
             return for_another_worker if stops else _wait_to_be_alone(job, wait)
 
 
-def alone_millis(crashes: int) -> int:
-    """Returns how long a job runs alone at most, after so many possible crashes of its process; 0 if it runs beside others."""
-    return 0 if crashes < _CRASHES_UNTIL_ALONE else _FIRST_ALONE << _doublings(crashes)
+def most_jobs(slots: int, expired_leases: int, is_last_attempt: bool) -> int:
+    """Returns how many jobs may run in a process with so many slots while this job runs, itself included; 0 for no limit."""
+    if expired_leases and is_last_attempt:
+        return 1
+    return 0 if expired_leases < _SUSPICIOUS_CRASHES else max(1, slots >> expired_leases - 1)
+
+
+def limit_millis(crashes: int) -> int:
+    """Returns how long a run keeps up its `most_jobs` at most, after so many possible crashes of its process."""
+    return _FIRST_ALONE << _doublings(crashes)
 
 
 def _doublings(crashes: int) -> int:
-    return min(crashes - _CRASHES_UNTIL_ALONE, 16)
+    return max(0, min(crashes - _SUSPICIOUS_CRASHES, 16))
 
 
 def _wait_to_be_alone(job: Deliveries, wait: Wait) -> Decision:

@@ -9,6 +9,7 @@ from typing import Protocol
 
 from .. import commands
 from ..commands import Duration, Queues
+from ..items import Item
 from ._deaths import Reporter, log_death
 from ._deployment import DeploymentFaults
 from ._limits import backoff_seconds, timeout_seconds
@@ -44,6 +45,8 @@ class Application:
     holds_takes: bool = True
     #: Whether jobs may wait for a process. If the worker is then killed, that uses up their first delivery.
     takes_ahead: bool = False
+    #: Tells whether a job's own limit, as opposed to its queue's, allows no further delivery.
+    is_last_attempt: Callable[[Item], bool] = lambda item: False
     #: The worker notes its faults here, and a command chooses its exit code by them.
     faults: DeploymentFaults = field(default_factory=DeploymentFaults)
 

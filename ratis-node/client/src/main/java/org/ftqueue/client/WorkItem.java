@@ -45,7 +45,7 @@ public final class WorkItem {
 
     /** @hidden */
     public WorkItem(TakenItem taken, Requests client) {
-        this.run = new JobRun(this, client, taken.item().saved());
+        this.run = new JobRun(this, client, taken.item().saved(), taken.expired());
         this.lease = taken.lease();
         this.record = taken.item();
     }

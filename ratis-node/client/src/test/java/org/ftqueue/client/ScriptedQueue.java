@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import org.ftqueue.internal.queue.ExpiredLeases;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -216,7 +217,7 @@ public final class ScriptedQueue implements AutoCloseable {
 
     /** Each request comes a second after the one before; an earlier failure was before all of them. */
     private byte[] item(int number, String body, int counted, int uncounted, String detail) {
-        boolean expired = detail.equals("expired");
+        boolean expired = detail.equals("expired") || detail.equals("last");
         String checkpoint = expired ? "" : detail;
         Label queue = Label.of("jobs");
         byte[] failure = counted + uncounted == 1
@@ -247,7 +248,7 @@ public final class ScriptedQueue implements AutoCloseable {
                         Optional.of(Label.of("ann")),
                         0,
                         body.length())
-                .writeWith(reply, body.length(), null, saved)
+                .writeWith(reply, body.length(), null, ExpiredLeases.of(expired ? counted - 1 : 0, detail.equals("last")), saved)
                 .raw(Item.of(body))
                 .toByteArray();
     }

@@ -8,4 +8,4 @@ import org.ftqueue.api.QueuedItem;
  *
  * @param lease its {@code delivery} is higher than the item's {@code deliveries} if some were given back uncounted
  */
-public record TakenItem(Lease lease, QueuedItem item) {}
+public record TakenItem(Lease lease, QueuedItem item, ExpiredLeases expired) {}

@@ -316,6 +316,12 @@ final class HeldItem {
         leaveHandler(() -> giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, ""), why));
     }
 
+    /** Stops keeping the lease of an item that has not started. The caller gives it back. */
+    void drop() {
+        state = State.ENDED;
+        extension.cancel();
+    }
+
     private void handled(QueueCommand acknowledgement, @Nullable Throwable thrown) {
         leaveHandler(thrown == null ? () -> succeeded(acknowledgement) : () -> failed(thrown));
     }

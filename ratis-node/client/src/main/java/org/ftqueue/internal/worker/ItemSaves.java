@@ -135,7 +135,7 @@ final class ItemSaves implements JobSteps.Holder {
         }
         if (outcome instanceof Outcome.Applied) {
             advanced = true;
-            loop.loneRuns().endTurn(held);
+            loop.loneRuns().endLimit(held);
             held.restartTimeout();
             waiting.complete(null);
         } else if (!(outcome instanceof Outcome.Rejected refusal)) {

@@ -1,5 +1,6 @@
 package org.ftqueue.internal.worker;
 
+import org.ftqueue.internal.queue.ExpiredLeases;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class JobRun {
     private static final ThreadLocal<Part> WRITING = new ThreadLocal<>();
 
     private final WorkItem item;
+    private final ExpiredLeases expired;
     private final JobStates states;
     private final PendingOutput output = new PendingOutput();
     private final JobSteps steps;
@@ -75,11 +77,16 @@ public final class JobRun {
         }
     }
 
-    public JobRun(WorkItem item, Requests client, Checkpoints delivered) {
+    public JobRun(WorkItem item, Requests client, Checkpoints delivered, ExpiredLeases expired) {
         this.item = item;
+        this.expired = expired;
         this.states = new JobStates(client);
         this.steps = new JobSteps(item, output, delivered);
         this.calls = new JobCalls(item, client);
+    }
+
+    ExpiredLeases expiredLeases() {
+        return expired;
     }
 
     /** Returns the run that has this item. */

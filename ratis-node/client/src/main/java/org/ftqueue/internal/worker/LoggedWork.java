@@ -139,16 +139,21 @@ public final class LoggedWork implements WorkListener {
                 + " its own queue; make space there, or delete the item";
     }
 
-    static String mustRunAlone(WorkItem item, int crashes, long waitMillis, long aloneMillis) {
-        return name(item) + " runs alone after " + crashes
-                + " possible crashes: the process takes no other job while it"
-                + " waits up to " + waitMillis / 1_000 + " s for the running ones, and then until its end, its first"
-                + " checkpoint, or for " + aloneMillis / 1_000 + " s";
+    /** Returns how a suspect runs, as in "runs alone after 2 possible crashes". */
+    static String company(int mostJobs, int crashes) {
+        return (mostJobs == 1 ? "alone" : "among at most " + mostJobs + " jobs") + " after " + crashes
+                + (crashes == 1 ? " possible crash" : " possible crashes");
+    }
+
+    static String stopsTakes(WorkItem item, String company, long waitMillis, long limitMillis) {
+        return name(item) + " runs " + company + ": the process takes no other job while it waits up to "
+                + waitMillis / 1_000 + " s for the running ones, and then until its end, its first checkpoint, or for "
+                + limitMillis / 1_000 + " s";
     }
 
     static String startsBesideOthers(WorkItem item, int returns) {
-        return name(item) + " has gone back " + returns + " times to run alone, and now starts beside the jobs that"
-                + " still run, since they may be waiting for it";
+        return name(item) + " has gone back " + returns + " times, and now starts beside the jobs that still run,"
+                + " since they may be waiting for it";
     }
 
     static void outlastsCancellation(WorkItem item) {

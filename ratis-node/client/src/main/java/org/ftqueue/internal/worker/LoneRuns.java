@@ -1,12 +1,16 @@
 package org.ftqueue.internal.worker;
 
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
@@ -16,9 +20,11 @@ import org.ftqueue.internal.worker.RunRules.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a <em>suspect</em>, a job that may have ended its process twice, run alone. A crash uses up a delivery of each job that the process
- * holds, also of one that only waits. So the suspect starts when no worker of the process holds or awaits another job. Python's
- * {@code _lone_runs.py} is the same. Confined to the client's thread, but for {@link #isAlone} and the methods of the member.
+ * Finds the job that kills its process by halving. A crash uses up a delivery of each job that the process holds, also of one that only
+ * waits. So a <em>suspect</em>, a job with {@link RunRules#mostJobs}, stops all takes of the process. It starts together with equal
+ * suspects of its take, when no worker awaits a job and few enough run. The takes go on only after these runs, since a take could
+ * bring a job in its last attempt. Python's {@code _lone_runs.py} is the same. Confined to the client's thread, but for {@link #isAlone}
+ * and the methods of the member.
  */
 public final class LoneRuns implements ProcessTurns.Member {
     private static final int MOST_REMEMBERED = 10_000;
@@ -31,13 +37,14 @@ public final class LoneRuns implements ProcessTurns.Member {
     /** How often each suspect has gone back, since other jobs ran. The longest ago is first. */
     private final Map<ItemId, Integer> returns = new LinkedHashMap<>();
 
-    /** The turn of any worker's suspect, as far as this worker has heard. */
+    /** The turn of any worker's suspects, as far as this worker has heard. */
     private Optional<ProcessTurns.Turn> known = Optional.empty();
 
-    /** This worker's suspect, while it has the turn. */
-    private @Nullable HeldItem suspect;
+    /** This worker's suspects, while they have the turn. The first decides whether all wait. */
+    private final Set<HeldItem> suspects = new LinkedHashSet<>();
 
     private int crashes;
+    private int mostJobs;
     private boolean waits;
     private long waitedMillis;
     private EventThread.Timer timer = () -> {};
@@ -45,7 +52,7 @@ public final class LoneRuns implements ProcessTurns.Member {
     private volatile boolean waitedInVain;
     private volatile @Nullable WorkItem alone;
 
-    /** The jobs that come with a suspect go back. So takes begin again at one job, and double. */
+    /** The jobs that come with a suspect go back. So takes begin again at its most jobs, and double. */
     private int mostInATake = WorkOptions.MAX_PARALLEL;
 
     LoneRuns(WorkLoop loop, EventThread thread, ProcessTurns process, Executor handlers) {
@@ -61,9 +68,7 @@ public final class LoneRuns implements ProcessTurns.Member {
     }
 
     void leave() {
-        if (suspect != null) {
-            endTurn(suspect);
-        }
+        endTurn();
         inVain.cancel();
         process.leave(this);
     }
@@ -84,6 +89,11 @@ public final class LoneRuns implements ProcessTurns.Member {
         return waitedInVain;
     }
 
+    @Override
+    public int slots() {
+        return loop.options().parallel();
+    }
+
     boolean stopsTakes() {
         return known.isPresent();
     }
@@ -97,48 +107,67 @@ public final class LoneRuns implements ProcessTurns.Member {
         return item.equals(alone);
     }
 
-    /** Returns the first suspect among the items of a take. */
-    Optional<WorkItem> suspectAmong(List<WorkItem> items) {
-        for (WorkItem each : items) {
-            if (RunRules.aloneMillis(process.crashes(each)) > 0) {
-                mostInATake = 1;
-                return Optional.of(each);
+    /** Returns the first suspect among the items of a take, and as many equal ones as may run with it beside so many running jobs. */
+    List<WorkItem> suspectsAmong(List<WorkItem> items, int running) {
+        for (WorkItem first : items) {
+            ExpiredLeases expired = process.crashes(first);
+            int most = expired.count() == 0 ? 0 : RunRules.mostJobs(process.slots(), expired);
+            if (most > 0) {
+                mostInATake = most;
+                return items.stream()
+                        .filter(each -> each.equals(first) || process.crashes(each).equals(expired))
+                        .limit(Math.max(1, most - running))
+                        .toList();
             }
         }
         mostInATake = Math.min(2 * mostInATake, WorkOptions.MAX_PARALLEL);
-        return Optional.empty();
+        return List.of();
     }
 
-    /** Stops the takes of the process for this suspect; {@link #decide} must follow. Returns false if another one has the turn. */
-    boolean beginTurn(HeldItem item) {
-        boolean begun =
-                process.begin(() -> thread.execute(() -> othersHaveEnded(item))).isPresent();
+    /** Stops the takes of the process for these suspects; {@link #decide} must follow. Returns false if others have the turn. */
+    boolean beginTurn(List<HeldItem> items) {
+        ExpiredLeases expired = process.crashes(items.get(0).item());
+        int most = RunRules.mostJobs(process.slots(), expired);
+        boolean begun = process.begin(this, most == 1);
         known = process.current();
         if (begun) {
-            suspect = item;
-            crashes = process.crashes(item.item());
+            suspects.addAll(items);
+            crashes = expired.count();
+            mostJobs = most;
             waits = true;
             waitedMillis = 0;
         }
         return begun;
     }
 
-    /** Tells the process if this worker is idle. {@code holdsOnly} gets this worker's suspect, or null. */
-    void reportIfIdle(Predicate<@Nullable HeldItem> holdsOnly) {
-        if (known.isPresent() && holdsOnly.test(suspect)) {
-            process.isIdle(this, known.get());
+    /** Tells the process that this worker awaits no job. Both numbers include its suspects, which start if they fit. */
+    void report(int running, int held) {
+        ProcessTurns.Turn turn = known.orElseThrow();
+        process.report(this, turn, (turn.isForOne ? held : running) - suspects.size());
+        OptionalInt others = waits ? process.otherJobs(turn) : OptionalInt.empty();
+        if (others.isEmpty()) {
+            return;
+        }
+        int free = mostJobs - others.getAsInt();
+        List<HeldItem> surplus = suspects.stream().skip(Math.max(1, free)).toList();
+        if (!surplus.isEmpty()) {
+            surplus.forEach(suspects::remove);
+            loop.returnUnstarted(surplus);
+        } else if (free > 0) {
+            alone = mostJobs == 1 ? suspects.iterator().next().item() : null;
+            start();
         }
     }
 
-    /** Carries out what the rules say of the suspect that waits, if there is one. */
+    /** Carries out what the rules say of the suspects that wait, if there are any. */
     void decide() {
-        HeldItem item = suspect;
-        if (item == null || !waits) {
+        if (!waits) {
             return;
         }
         timer.cancel();
-        ItemId id = item.item().id();
-        int returned = returns.getOrDefault(id, 0);
+        WorkItem first = suspects.iterator().next().item();
+        String company = LoggedWork.company(mostJobs, crashes);
+        int returned = returns.getOrDefault(first.id(), 0);
         Decision decision = RunRules.decide(
                 Cause.NOT_ALONE,
                 loop.phase(),
@@ -146,7 +175,7 @@ public final class LoneRuns implements ProcessTurns.Member {
                 new RunRules.Wait(waitedMillis, 0, process.isWaitFutile()));
         long millis = decision.delayMillis();
         if (decision.action() == RunRules.Action.WAIT) {
-            tell(LoggedWork.mustRunAlone(item.item(), crashes, millis, RunRules.aloneMillis(crashes)));
+            tell(LoggedWork.stopsTakes(first, company, millis, RunRules.limitMillis(crashes)));
             timer = thread.schedule(millis, () -> {
                 waitedMillis += millis;
                 decide();
@@ -157,16 +186,15 @@ public final class LoneRuns implements ProcessTurns.Member {
             noteWaitInVain(millis);
         }
         if (decision.action() == RunRules.Action.START) {
-            tell(LoggedWork.startsBesideOthers(item.item(), returned));
-            start(item);
-        } else {
-            remember(id, returned + 1);
-            item.giveBackUnstarted(
-                    new RemoteWork.AttemptFailure(
-                            "it must run alone after " + crashes + " possible crashes, but "
-                                    + (loop.isStopped() ? "the worker stops" : "other jobs still run"),
-                            RemoteWork.Blame.NOBODY),
-                    millis);
+            tell(LoggedWork.startsBesideOthers(first, returned));
+            start();
+            return;
+        }
+        waits = false;
+        String why = "it must run " + company + ", but " + (loop.isStopped() ? "the worker stops" : "other jobs still run");
+        for (HeldItem item : List.copyOf(suspects)) {
+            countReturn(item.item().id());
+            item.giveBackUnstarted(new RemoteWork.AttemptFailure(why, RemoteWork.Blame.NOBODY), millis);
         }
     }
 
@@ -176,9 +204,8 @@ public final class LoneRuns implements ProcessTurns.Member {
         inVain = thread.schedule(millis, () -> waitedInVain = false);
     }
 
-    private void remember(ItemId id, int count) {
-        returns.remove(id);
-        returns.put(id, count);
+    private void countReturn(ItemId id) {
+        returns.put(id, Objects.requireNonNullElse(returns.remove(id), 0) + 1);
         if (returns.size() > MOST_REMEMBERED) {
             returns.remove(returns.keySet().iterator().next());
         }
@@ -188,25 +215,29 @@ public final class LoneRuns implements ProcessTurns.Member {
         loop.tell(listener -> listener.leftInQueue(line));
     }
 
-    private void othersHaveEnded(HeldItem item) {
-        if (item.equals(suspect) && waits) {
-            alone = item.item();
-            start(item);
+    private void start() {
+        waits = false;
+        timer.cancel();
+        timer = thread.schedule(RunRules.limitMillis(crashes), this::endTurn);
+        for (HeldItem item : List.copyOf(suspects)) {
+            returns.remove(item.item().id());
+            item.start(handlers);
         }
     }
 
-    private void start(HeldItem item) {
-        waits = false;
-        returns.remove(item.item().id());
-        timer.cancel();
-        timer = thread.schedule(RunRules.aloneMillis(crashes), () -> endTurn(item));
-        item.start(handlers);
+    /** Ends the limit of this item, if it has one. With the last one, the takes of the process go on. */
+    void endLimit(HeldItem item) {
+        if (suspects.size() == 1 && suspects.contains(item)) {
+            endTurn();
+        } else {
+            suspects.remove(item);
+        }
     }
 
-    /** Lets the takes of the process go on, if this item has stopped them. */
-    void endTurn(HeldItem item) {
-        if (item.equals(suspect)) {
-            suspect = null;
+    private void endTurn() {
+        if (!suspects.isEmpty()) {
+            suspects.clear();
+            waits = false;
             alone = null;
             timer.cancel();
             process.end();

@@ -1,15 +1,19 @@
 package org.ftqueue.internal.worker;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.internal.queue.ExpiredLeases;
 
 /**
- * The workers whose jobs run in one process, and the one job that may have this process to itself. Each worker takes part through its
+ * The workers whose jobs run in one process, and the one worker whose suspects may stop their takes. Each worker takes part through its
  * {@link LoneRuns}. Thread-safe; it calls nothing that blocks.
  */
 public final class ProcessTurns {
@@ -18,50 +22,63 @@ public final class ProcessTurns {
 
     /** A worker. Any thread calls it. */
     interface Member {
-        /** Says that a turn has begun or ended. */
+        /** Says that a turn has begun or ended, or that the {@link #otherJobs} of its own turn have changed. */
         void turnChanged();
 
-        /** Returns whether one of its jobs has lately waited in vain to be alone. */
+        /** Returns whether one of its jobs has lately waited in vain for other jobs to end. */
         boolean hasWaitedInVain();
+
+        int slots();
     }
 
-    /** The time from when one job stops all takes of the process, until they go on. */
+    /** The time from when the suspects of one take stop all takes of the process, until they go on. */
     static final class Turn {
-        private final Set<Member> busy;
-        private final Runnable allIdle;
+        /** Whether one job is to be alone. Then finished jobs count too, until they are settled. */
+        final boolean isForOne;
 
-        private Turn(Set<Member> busy, Runnable allIdle) {
-            this.busy = busy;
-            this.allIdle = allIdle;
+        private final Member owner;
+
+        /** The workers that may still get jobs. */
+        private final Set<Member> unheard;
+
+        private final Map<Member, Integer> otherJobs = new HashMap<>();
+
+        private Turn(Member owner, boolean isForOne, Set<Member> unheard) {
+            this.isForOne = isForOne;
+            this.owner = owner;
+            this.unheard = unheard;
         }
     }
 
-    private final ToIntFunction<WorkItem> crashes;
+    private final Function<WorkItem, ExpiredLeases> crashes;
     private final Set<Member> members = new LinkedHashSet<>();
     private Optional<Turn> current = Optional.empty();
 
-    /** @param crashes tells how often a job may have ended the process; must not block */
-    ProcessTurns(ToIntFunction<WorkItem> crashes) {
+    private ProcessTurns(Function<WorkItem, ExpiredLeases> crashes) {
         this.crashes = crashes;
     }
 
-    /** Returns the turns of a process whose end shows as an expired lease. Only the last failure is stored, so it stands for all. */
+    /** Returns the turns of a process whose end shows as an expired lease. */
     static ProcessTurns ofAWorkersProcess() {
-        return new ProcessTurns(item -> item.deliveries() > 1
-                        && item.failure()
-                                .filter(last -> last.reason().equals(QueuedItem.Failure.LEASE_EXPIRED))
-                                .isPresent()
-                ? item.deliveries() - 1
-                : 0);
+        return new ProcessTurns(item -> item.run().expiredLeases());
+    }
+
+    /** Returns the turns of a process that the worker outlives. A crash uses up an attempt there only alone, so no suspect has company. */
+    static ProcessTurns ofAnApplication(ToIntFunction<WorkItem> crashes) {
+        return new ProcessTurns(item -> {
+            int count = crashes.applyAsInt(item);
+            return ExpiredLeases.of(count, count >= RunRules.SUSPICIOUS_CRASHES);
+        });
     }
 
     /** Returns turns that no job needs. */
     public static ProcessTurns none() {
-        return new ProcessTurns(item -> 0);
+        return new ProcessTurns(item -> ExpiredLeases.NONE);
     }
 
-    int crashes(WorkItem item) {
-        return crashes.applyAsInt(item);
+    /** Returns how often a job may have ended the process. */
+    ExpiredLeases crashes(WorkItem item) {
+        return crashes.apply(item);
     }
 
     synchronized void join(Member worker) {
@@ -70,28 +87,41 @@ public final class ProcessTurns {
 
     synchronized void leave(Member worker) {
         members.remove(worker);
-        current.ifPresent(turn -> isIdle(worker, turn));
+        current.ifPresent(turn -> report(worker, turn, 0));
+    }
+
+    /** Returns the slots of all workers. */
+    synchronized int slots() {
+        return members.stream().mapToInt(Member::slots).sum();
     }
 
     synchronized Optional<Turn> current() {
         return current;
     }
 
-    /** Begins a turn, unless another job has one. {@code allIdle} runs on any thread, when each worker has called {@link #isIdle}. */
-    synchronized Optional<Turn> begin(Runnable allIdle) {
+    /** Begins a turn and returns true, unless another worker has one. */
+    synchronized boolean begin(Member owner, boolean isForOne) {
         if (current.isPresent()) {
-            return Optional.empty();
+            return false;
         }
-        current = Optional.of(new Turn(new HashSet<>(members), allIdle));
+        current = Optional.of(new Turn(owner, isForOne, new HashSet<>(members)));
         members.forEach(Member::turnChanged);
-        return current;
+        return true;
     }
 
-    /** Notes that a worker knows of this turn, holds no other job, and awaits none. */
-    synchronized void isIdle(Member worker, Turn turn) {
-        if (turn.busy.remove(worker) && turn.busy.isEmpty()) {
-            turn.allIdle.run();
+    /** Notes that a worker knows of this turn, awaits no job, and has so many beside the turn's suspects. */
+    synchronized void report(Member worker, Turn turn, int jobs) {
+        turn.unheard.remove(worker);
+        if (!Integer.valueOf(jobs).equals(turn.otherJobs.put(worker, jobs)) && !worker.equals(turn.owner)) {
+            turn.owner.turnChanged();
         }
+    }
+
+    /** Returns the sum of the reports, which can only fall; empty until each worker has reported. */
+    synchronized OptionalInt otherJobs(Turn turn) {
+        return turn.unheard.isEmpty()
+                ? OptionalInt.of(turn.otherJobs.values().stream().mapToInt(jobs -> jobs).sum())
+                : OptionalInt.empty();
     }
 
     /** Ends the current turn. Only for the worker that has begun it. */

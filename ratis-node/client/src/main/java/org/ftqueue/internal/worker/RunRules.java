@@ -1,5 +1,6 @@
 package org.ftqueue.internal.worker;
 
+import org.ftqueue.internal.queue.ExpiredLeases;
 import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 
@@ -23,13 +24,15 @@ final class RunRules {
     /** No limit on deliveries ends the returns of a job that goes back uncounted, so its backoff is never shorter. */
     private static final long SHORTEST_UNCOUNTED_MILLIS = 1_000;
 
-    private static final int CRASHES_UNTIL_ALONE = 2;
+    /** One crash, such as a {@code kill -9}, is too common to suspect the jobs that it has hit. */
+    static final int SUSPICIOUS_CRASHES = 2;
+
     private static final long FIRST_ALONE_MILLIS = 60_000;
 
     /** The jobs that still run may wait for the suspect. So it starts beside them after so many returns; each crash doubles that. */
     private static final long FIRST_MOST_RETURNS = 3;
 
-    /** Ordinary failures count as possible crashes too, so without this bound a healthy job could wait for days. */
+    /** Without this bound, a healthy job could wait for days after a series of outages. */
     private static final long MOST_RETURNS = 12;
 
     /** Other jobs get so many times as long as a suspect has held them up. */
@@ -56,8 +59,8 @@ final class RunRules {
         BLOCKED_CHECKPOINT,
         FULL_GROUP,
         /**
-         * The job must run alone and has not started, since its process holds other jobs. Of its {@link Deliveries}, all counted ones
-         * before this are crashes, and the uncounted ones are its returns for this cause.
+         * The job has not started, since its process would exceed its {@link #mostJobs}. Of its {@link Deliveries}, all counted
+         * ones before this are crashes, and the uncounted ones are its returns for this cause.
          */
         NOT_ALONE
     }
@@ -136,13 +139,23 @@ final class RunRules {
         };
     }
 
-    /** Returns how long a job runs alone at most, after so many possible crashes of its process; 0 if it runs beside others. */
-    static long aloneMillis(int crashes) {
-        return crashes < CRASHES_UNTIL_ALONE ? 0 : FIRST_ALONE_MILLIS << doublings(crashes);
+    /** Returns how many jobs may run in a process with so many slots while this job runs, itself included; 0 if it sets no limit. */
+    static int mostJobs(int slots, ExpiredLeases expired) {
+        if (expired.count() > 0 && expired.lastAttempt()) {
+            return 1;
+        }
+        return expired.count() < SUSPICIOUS_CRASHES
+                ? 0
+                : Math.max(1, slots >> Math.min(expired.count() - 1, Integer.SIZE - 1));
+    }
+
+    /** Returns how long a run keeps up its {@link #mostJobs} at most, after so many possible crashes of its process. */
+    static long limitMillis(int crashes) {
+        return FIRST_ALONE_MILLIS << doublings(crashes);
     }
 
     private static int doublings(int crashes) {
-        return Math.min(crashes - CRASHES_UNTIL_ALONE, Short.SIZE);
+        return Math.max(0, Math.min(crashes - SUSPICIOUS_CRASHES, Short.SIZE));
     }
 
     private static Decision waitToBeAlone(Deliveries job, Wait wait) {

@@ -45,7 +45,7 @@ public final class RunningWorkers {
     /** A {@link WorkLoop.Maker} whose workers are known here until they end. */
     public static WorkLoop make(Requests client, WorkOptions options, WorkHandler handler, WorkListener listener) {
         ProcessTurns process = handler instanceof RemoteWork.Handler remote
-                ? new ProcessTurns(remote::crashes)
+                ? ProcessTurns.ofAnApplication(remote::crashes)
                 : ProcessTurns.OF_THIS_JVM;
         WorkLoop worker = WorkLoop.onOwnThreads(client, options, handler, listener, process);
         CLIENTS.values().removeIf(each -> each.dispatcher().isClosed());

@@ -249,8 +249,7 @@ public final class WorkLoop {
             return;
         }
         if (loneRuns.stopsTakes() && (disconnected || !taking && exchanging == 0 && late == 0)) {
-            loneRuns.reportIfIdle(
-                    suspect -> held.stream().allMatch(each -> each.equals(suspect) || stuck.contains(each)));
+            loneRuns.report(running - stuck.size(), held.size() - stuck.size());
         }
         if (left == 0) {
             if (faults.suspects() > 0 && isIdle()) {
@@ -378,9 +377,9 @@ public final class WorkLoop {
         }
         takes++;
         long ageMillis = TimeUnit.NANOSECONDS.toMillis(client.dispatcher().nowNanos() - sentNanos);
-        Optional<WorkItem> suspect = loneRuns.suspectAmong(items);
-        if (suspect.isPresent()) {
-            beginAlone(suspect.get(), items, ageMillis);
+        List<WorkItem> suspects = loneRuns.suspectsAmong(items, running);
+        if (!suspects.isEmpty()) {
+            beginSuspects(suspects, items, ageMillis);
             return;
         }
         for (WorkItem each : items) {
@@ -388,17 +387,27 @@ public final class WorkLoop {
         }
     }
 
-    /** Gives back the other items of the take, and also the suspect if another one has the turn. */
-    private void beginAlone(WorkItem suspect, List<WorkItem> items, long ageMillis) {
-        HeldItem item = new HeldItem(this, thread, suspect, takes);
-        boolean hasTurn = loneRuns.beginTurn(item);
+    /** Gives back the other items of the take, and also the suspects if others have the turn. */
+    private void beginSuspects(List<WorkItem> suspects, List<WorkItem> items, long ageMillis) {
+        List<HeldItem> turn = suspects.stream().map(each -> new HeldItem(this, thread, each, takes)).toList();
+        Set<WorkItem> kept = loneRuns.beginTurn(turn) ? Set.copyOf(suspects) : Set.of();
         emptiedAt = Optional.empty();
-        endAfter(requests.returnUntouched(
-                items.stream().filter(each -> !hasTurn || !each.equals(suspect)).toList()));
-        if (hasTurn) {
-            hold(item, ageMillis);
+        endAfter(requests.returnUntouched(items.stream().filter(each -> !kept.contains(each)).toList()));
+        if (!kept.isEmpty()) {
+            turn.forEach(each -> hold(each, ageMillis));
             loneRuns.decide();
         }
+    }
+
+    /** Gives back held items that have not started, as if they had never been taken. */
+    void returnUnstarted(List<HeldItem> items) {
+        for (HeldItem item : items) {
+            item.drop();
+            held.remove(item);
+        }
+        left += items.size();
+        running -= items.size();
+        endAfter(requests.returnUntouched(items.stream().map(HeldItem::item).toList()));
     }
 
     private HeldItem hold(HeldItem item, long ageMillis) {
@@ -505,7 +514,7 @@ public final class WorkLoop {
     /** The handler runs long after its timeout. While the worker has other slots and work, a late result counts. */
     void stuck(HeldItem item) {
         stuck.add(item);
-        loneRuns.endTurn(item);
+        loneRuns.endLimit(item);
         thread.execute(this::slotsChanged);
         int count = stuck.size();
         events.execute(() -> LoggedWork.stuck(item.item(), count, options.parallel()));
@@ -585,7 +594,7 @@ public final class WorkLoop {
     /** The handler has ended, so another one can begin. */
     void handled(HeldItem item, boolean told) {
         running--;
-        loneRuns.endTurn(item);
+        loneRuns.endLimit(item);
         stuck.remove(item);
         if (told) {
             held.remove(item);
@@ -595,6 +604,7 @@ public final class WorkLoop {
 
     /** It is known what became of an item whose handler has ended. */
     void settled(HeldItem item) {
+        loneRuns.endLimit(item);
         held.remove(item);
         waiting.remove(item.item());
         next();

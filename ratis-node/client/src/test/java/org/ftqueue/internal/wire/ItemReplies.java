@@ -1,5 +1,6 @@
 package org.ftqueue.internal.wire;
 
+import org.ftqueue.internal.queue.ExpiredLeases;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class ItemReplies {
         return ItemCodec.items(
                 new byte[0],
                 taken.stream()
-                        .map(each -> head(QueueFields.lease(new WireWriter(), each.lease()), each.item()))
+                        .map(each -> head(QueueFields.lease(new WireWriter(), each.lease()), each.item(), each.expired()))
                         .toList(),
                 taken.stream().map(each -> stored(each.item())).toList(),
                 ARRAYS);
@@ -49,12 +50,12 @@ public final class ItemReplies {
     public static byte[] page(ItemPage page) {
         return ItemCodec.items(
                 ItemCodec.cursor(new WireWriter(), page.next()).toByteArray(),
-                page.items().stream().map(item -> head(new WireWriter(), item)).toList(),
+                page.items().stream().map(item -> head(new WireWriter(), item, ExpiredLeases.NONE)).toList(),
                 page.items().stream().map(ItemReplies::stored).toList(),
                 ARRAYS);
     }
 
-    private static byte[] head(WireWriter out, QueuedItem item) {
+    private static byte[] head(WireWriter out, QueuedItem item, ExpiredLeases expired) {
         byte[] failure = item.failure()
                 .map(last -> ItemCodec.failure(
                         millis(last.at()),
@@ -88,7 +89,7 @@ public final class ItemReplies {
         for (Map.Entry<String, String> each : item.saved().all().entrySet()) {
             checkpoints = checkpoints.with(new Checkpoint(new Lease(1, 0, 1), each.getKey(), each.getValue()));
         }
-        return head.writeWith(out, bodyBytes, item.batch().orElse(null), checkpoints)
+        return head.writeWith(out, bodyBytes, item.batch().orElse(null), expired, checkpoints)
                 .toByteArray();
     }
 

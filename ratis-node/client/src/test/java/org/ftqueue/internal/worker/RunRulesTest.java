@@ -1,5 +1,6 @@
 package org.ftqueue.internal.worker;
 
+import org.ftqueue.internal.queue.ExpiredLeases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -27,7 +28,7 @@ class RunRulesTest {
     private static List<String[]> rows(int columns) throws IOException {
         return Files.readAllLines(Path.of("src/test/resources/run-rules.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
-                .map(line -> line.split(" *\\| *"))
+                .map(line -> line.split(" *\\| *", -1))
                 .filter(row -> row.length == columns)
                 .toList();
     }
@@ -56,11 +57,13 @@ class RunRulesTest {
     }
 
     @Test
-    void crashesGiveTheTimeAlone() throws IOException {
-        assertThat(rows(2))
-                .isNotEmpty()
-                .allSatisfy(row -> assertThat(RunRules.aloneMillis(Integer.parseInt(row[0])))
-                        .isEqualTo(Long.parseLong(row[1])));
+    void expiredLeasesLimitTheJobsOfTheProcess() throws IOException {
+        assertThat(rows(5)).isNotEmpty().allSatisfy(row -> {
+            var expired = new ExpiredLeases(Integer.parseInt(row[1]), row[2].equals("yes"));
+            int most = RunRules.mostJobs(Integer.parseInt(row[0]), expired);
+            assertThat(List.of("" + most, most == 0 ? "" : "" + RunRules.limitMillis(expired.count())))
+                    .containsExactly(row[3], row[4]);
+        });
     }
 
     @Test

@@ -162,6 +162,9 @@ public enum LevelRule {
     /** The queue of a relay is in no listing, and accepts only a relay's requests. The cluster has an id as an owner of databases. */
     CHECKPOINT_IS_NO_JOB(Level.TENTH, "the checkpoint of an outbox relay"),
 
+    /** An item counts its attempts that have ended by an expired lease, and a take tells the worker. */
+    EXPIRED_LEASES_COUNTED(Level.TENTH, "an attempt that ends by an expired lease"),
+
     /** A new cron line that other schedulers read differently is refused. */
     CRON_HAS_ONE_READING(Level.TENTH, "a cron line that restricts both fields of days");
 

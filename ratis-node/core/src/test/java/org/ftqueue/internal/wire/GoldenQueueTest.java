@@ -1,5 +1,6 @@
 package org.ftqueue.internal.wire;
 
+import org.ftqueue.internal.queue.ExpiredLeases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.internal.wire.Golden.assertGolden;
@@ -397,7 +398,7 @@ public class GoldenQueueTest {
                 Optional.empty(),
                 Checkpoints.NONE,
                 false);
-        assertGolden("reply-taken", List.of(new TakenItem(LEASE, leased)), ItemReplies::taken, ItemCodec::decodeTaken);
+        assertGolden("reply-taken", List.of(new TakenItem(LEASE, leased, ExpiredLeases.NONE)), ItemReplies::taken, ItemCodec::decodeTaken);
 
         QueuedItem.Failure failure = new QueuedItem.Failure("boom", Optional.of(TIME.plusSeconds(2)), ann, JOBS, 20);
         QueuedItem dead = new QueuedItem(
@@ -468,7 +469,12 @@ public class GoldenQueueTest {
                 false);
         assertGolden(
                 "reply-taken-group",
-                List.of(new TakenItem(LEASE, grouped)),
+                List.of(new TakenItem(LEASE, grouped, ExpiredLeases.NONE)),
+                ItemReplies::taken,
+                ItemCodec::decodeTaken);
+        assertGolden(
+                "reply-taken-expired",
+                List.of(new TakenItem(LEASE, grouped, new ExpiredLeases(2, true))),
                 ItemReplies::taken,
                 ItemCodec::decodeTaken);
 

@@ -39,6 +39,11 @@ final class ModelItem {
     int delivery;
 
     int countedDeliveries;
+    int expiredLeases;
+
+    /** Its last lease has expired, and its worker has not been heard since. */
+    boolean lapsed;
+
     int excuses;
 
     /** Whether it was delayed or leased in this queue. */
@@ -172,6 +177,8 @@ final class ModelItem {
         copy.delivery = delivery;
         copy.countedDeliveries = countedDeliveries;
         copy.excuses = excuses;
+        copy.expiredLeases = expiredLeases;
+        copy.lapsed = lapsed;
         copy.hasWaited = hasWaited;
         copy.holder = holder;
         copy.dueNanos = dueNanos;

@@ -358,14 +358,22 @@ final class ModelState {
             giveBack(queue, item, 0);
         } else if (queue.isExhausted(item) && leased) {
             queue.failed += counted();
+            item.lapsed = true;
+            countLapse(item);
             giveUp(queue, item, "", Failure.LEASE_EXPIRED, 0);
         } else if (leased) {
             queue.failed += counted();
+            item.lapsed = true;
             fail(queue, item, "", Failure.LEASE_EXPIRED);
             makeReady(item);
         } else if (!queue.isExhausted(item) || !die(queue, item, true)) {
             makeReady(item);
         }
+    }
+
+    void countLapse(ModelItem item) {
+        item.expiredLeases += item.lapsed && level.isAtLeast(Level.TENTH) ? 1 : 0;
+        item.lapsed = false;
     }
 
     private void expire(ModelQueue queue, ModelItem item) {
@@ -392,6 +400,7 @@ final class ModelState {
 
     /** Ends the lease of an item, if it has one, and makes it ready after the delay. */
     GivenBack release(ModelItem item, long delayMillis) {
+        item.lapsed = false;
         item.holder = Optional.empty();
         item.state = ItemState.DELAYED;
         item.dueNanos = after(delayMillis);

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.internal.queue.ExpiredLeases;
 import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 
 import java.time.Instant;
@@ -536,6 +537,7 @@ public final class QueueModel {
     }
 
     TakenItem lease(ModelQueue queue, ModelItem item, String worker, long leaseMillis) {
+        state.countLapse(item);
         item.delivery++;
         item.unique = Optional.empty();
         item.countedDeliveries++;
@@ -545,7 +547,7 @@ public final class QueueModel {
         item.undeliveredExpiresNanos = state.level.isAtLeast(Level.FOURTH) ? item.expiresNanos : NEVER;
         item.expiresNanos = NEVER;
         QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
-        return new TakenItem(new Lease(queue.id, item.leaseNumber, item.delivery), record);
+        return new TakenItem(new Lease(queue.id, item.leaseNumber, item.delivery), record, ExpiredLeases.of(Math.min(item.expiredLeases, 15), queue.isExhausted(item)));
     }
 
     private Optional<ModelItem> itemOf(Lease lease) {
@@ -575,6 +577,7 @@ public final class QueueModel {
             if (item.state != ItemState.LEASED && (queue.freeLeases() == 0 || queue.turns.isFull(item.group))) {
                 return Expected.refusal(Reason.LEASE_LOST);
             }
+            item.lapsed = false;
             item.state = ItemState.LEASED;
             item.dueNanos = state.after(extend.leaseMillis());
         } else if (settlement instanceof GiveBack back) {

@@ -19,7 +19,7 @@ import org.ftqueue.internal.worker.WorkerHistory.Delivery;
 
 /**
  * Shows in virtual time that a job which kills its process dies alone, and that healthy jobs go on beside suspects. The process has one
- * worker for the queue 'jobs', and one for 'second'.
+ * worker for the queue 'jobs', and one for 'second', each with 4 slots unless a check says otherwise.
  */
 final class SuspectTrial {
     private static final long STEP_MILLIS = 50;
@@ -31,6 +31,7 @@ final class SuspectTrial {
     private final GuardedQueues queues = new GuardedQueues(cluster);
     private final WorkerHistory history = new WorkerHistory(cluster::nowNanos);
     private int process;
+    private int slots = 4;
 
     private SuspectTrial() {}
 
@@ -41,6 +42,9 @@ final class SuspectTrial {
             new SuspectTrial().run(language, (trial, workers) -> trial.aDeadlyJobDiesAlone(workers, dice));
         }
         List.<BiConsumer<SuspectTrial, SimulatedWorkers>>of(
+                        SuspectTrial::onlyDeadlyJobsBecomeDeadLetters,
+                        SuspectTrial::healthySuspectsRunTogether,
+                        SuspectTrial::theJobsOfOtherWorkersCount,
                         SuspectTrial::aBacklogOfSuspectsSharesTheProcess,
                         SuspectTrial::aJobThatDoesNotEndStarvesNobody,
                         SuspectTrial::aCheckpointEndsTheTimeAlone,
@@ -64,7 +68,7 @@ final class SuspectTrial {
         }
     }
 
-    /** A supervisor restarts the process. Only the first two crashes may hit other jobs. */
+    /** A supervisor restarts the process. The third crash may hit half of its slots, and the last no other job. */
     private void aDeadlyJobDiesAlone(SimulatedWorkers workers, Dice dice) {
         queues.allowDeliveries(4);
         int healthy = 14;
@@ -81,10 +85,11 @@ final class SuspectTrial {
             int awaited = crash;
             await("crash " + crash, 10 * MINUTE, () -> runsOf(DEADLY).size() == awaited);
             if (crash > 2) {
+                int most = crash == 3 ? slots : 1;
                 assertThat(queues.items())
                         .filteredOn(item -> item.state() == ItemState.LEASED)
-                        .hasSize(1);
-                assertThat(running()).containsExactly(DEADLY);
+                        .hasSizeLessThanOrEqualTo(most);
+                assertThat(running()).contains(DEADLY).hasSizeLessThanOrEqualTo(most);
             }
             killProcess(workers);
             cluster.pass(dice.oneOf(1_000, 5_000));
@@ -99,7 +104,63 @@ final class SuspectTrial {
         });
     }
 
+    private void onlyDeadlyJobsBecomeDeadLetters(SimulatedWorkers workers) {
+        slots = 32;
+        queues.allowDeliveries(5);
+        for (int i = 0; i < 63; i++) {
+            queues.add("jobs", i % 25 == 3 ? DEADLY : "sleep 2000; push results x", PushOptions.NONE);
+        }
+        startProcess(workers);
+        for (int crash = 1; runsOf(DEADLY).size() < 3 * 5; crash++) {
+            await("crash " + crash, 5 * MINUTE, () -> running().contains(DEADLY));
+            killProcess(workers);
+            cluster.pass(SECOND);
+            process++;
+            startProcess(workers);
+        }
+        await("the healthy jobs", 5 * MINUTE, () -> queues.size("results") == 60);
+        cluster.pass(10 * SECOND);
+        assertThat(queues.items())
+                .hasSize(3)
+                .allMatch(left -> left.state() == ItemState.DEAD && Item.text(left.body()).equals(DEADLY));
+    }
+
+    /** Half of the process's slots take them in five rounds. */
+    private void healthySuspectsRunTogether(SimulatedWorkers workers) {
+        slots = 20;
+        addSuspects(SUSPECT, 100);
+        workers.start(1, process, settings("second"));
+        cluster.pass(SECOND);
+        workers.start(0, process, settings("jobs"));
+        for (int started = 20; started <= 100; started += 20) {
+            int awaited = started;
+            await("the next suspects", SECOND, () -> runsOf(SUSPECT).size() >= awaited);
+            cluster.pass(100);
+            assertThat(running()).hasSize(20);
+        }
+    }
+
+    private void theJobsOfOtherWorkersCount(SimulatedWorkers workers) {
+        addSuspects(SUSPECT, 12);
+        queues.add("second", pages(60), PushOptions.NONE);
+        workers.start(1, process, settings("second"));
+        await("the long job", SECOND, () -> !running().isEmpty());
+        workers.start(0, process, settings("jobs"));
+        for (int started = 3; started <= 12; started += 3) {
+            int awaited = started;
+            await("the next suspects", SECOND, () -> runsOf(SUSPECT).size() >= awaited);
+            cluster.pass(100);
+            assertThat(running()).containsExactly(pages(60), SUSPECT, SUSPECT, SUSPECT);
+            assertThat(queues.items())
+                    .filteredOn(item -> item.state() == ItemState.LEASED)
+                    .hasSize(3);
+        }
+        assertThat(history.hasLogged(runsOf(SUSPECT).get(0).id(), "runs among at most 4 jobs after 2"))
+                .isTrue();
+    }
+
     private void aBacklogOfSuspectsSharesTheProcess(SimulatedWorkers workers) {
+        queues.allowDeliveries(3);
         addSuspects(SUSPECT, 40);
         for (int i = 0; i < 40; i++) {
             queues.add("second", SHORT, PushOptions.NONE);
@@ -184,6 +245,7 @@ final class SuspectTrial {
 
     /** Returns the suspect that waits. */
     private QueuedItem waitBesideALongJob(SimulatedWorkers workers, int suspects) {
+        queues.allowDeliveries(3);
         addSuspects(SUSPECT, suspects);
         QueuedItem first = queues.items().get(0);
         queues.add("second", pages(60), PushOptions.NONE);
@@ -214,8 +276,8 @@ final class SuspectTrial {
         queues.apply(new JobCommand.Cancel(UnreliableCluster.QUEUE, List.of(job.id())));
     }
 
-    private static SimulatedWorkers.Settings settings(String queue) {
-        return new SimulatedWorkers.Settings(List.of(queue), 4, 3_000, 1_000, 20_000, false, false);
+    private SimulatedWorkers.Settings settings(String queue) {
+        return new SimulatedWorkers.Settings(List.of(queue), slots, 3_000, 1_000, 20_000, false, false);
     }
 
     private void startProcess(SimulatedWorkers workers) {

@@ -1,5 +1,7 @@
 package org.ftqueue.internal.wire.queue;
 
+import org.ftqueue.api.Lease;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +52,7 @@ public final class ItemCodec {
     private static final int RESULT_BYTES = 9;
 
     private static final int CANCELLED = 10;
+    private static final int EXPIRED_LEASES = 11;
 
     private static final int NOT_FOUND = 0;
 
@@ -157,10 +160,13 @@ public final class ItemCodec {
         }
 
         /** As {@link #writeTo}, for an item that may have checkpoints; the batch is null unless it is a member of one. */
-        public WireWriter writeWith(WireWriter out, int bodyBytes, @Nullable Label batch, CheckpointField checkpoints) {
+        public WireWriter writeWith(WireWriter out, int bodyBytes, @Nullable Label batch, ExpiredLeases expired, CheckpointField checkpoints) {
             writeFieldsTo(out);
             if (batch != null) {
                 Tags.putNonEmpty(out, BATCH, batch.utf8());
+            }
+            if (expired.count() > 0) {
+                out.u8(EXPIRED_LEASES).u16(2).u8(expired.count()).flag(expired.lastAttempt());
             }
             checkpoints.writeTo(out);
             return endHead(out, attributeBytes, bodyBytes);
@@ -290,11 +296,23 @@ public final class ItemCodec {
 
     /** Decodes the reply of {@link DeliveryOps#TAKE_ITEMS}: a lease before each item. */
     public static List<TakenItem> decodeTaken(byte[] reply) {
-        return new WireReader(reply)
-                .whole(
-                        "items",
-                        in -> in.list(
-                                in.u16("item count"), each -> new TakenItem(QueueFields.lease(each), item(each))));
+        return new WireReader(reply).whole("items", in -> in.list(in.u16("item count"), ItemCodec::taken));
+    }
+
+    private static TakenItem taken(WireReader in) {
+        Lease lease = QueueFields.lease(in);
+        return item(
+                in,
+                CheckpointField.TAG,
+                (item, tags) -> new TakenItem(
+                        lease,
+                        item,
+                        tags.get(EXPIRED_LEASES, "expired leases", ItemCodec::expiredLeases)
+                                .orElse(ExpiredLeases.NONE)));
+    }
+
+    private static ExpiredLeases expiredLeases(WireReader in) {
+        return ExpiredLeases.of(in.u8("expired leases"), in.flag("last attempt"));
     }
 
     /** Decodes the reply of {@link JobOps#STATUS}: the count 1, and the item. */

@@ -112,7 +112,7 @@ public final class Deliveries {
     private void expire(Queue queue, long stampNanos, StoredItem item, String reason) {
         StoredItem after = item.leaseHolds() ? failures.failed(queue, item, "", reason) : item;
         if (isExhausted(queue, item) && item.leaseHolds() && queues.follows(LevelRule.STRANDED_ITEM_WAITS)) {
-            endLease(queue, stampNanos, item, after, 0, true);
+            endLease(queue, stampNanos, item, failures.withoutWorker(after), 0, true);
         } else if (!isExhausted(queue, item)
                 || deadLetters.moveFailed(queue, stampNanos, item, after).isEmpty()) {
             Delays.endInReplicatedTime(queue, item, after);
@@ -275,7 +275,7 @@ public final class Deliveries {
         return Result.DONE;
     }
 
-    private static boolean isExhausted(QueueView queue, StoredItem item) {
+    static boolean isExhausted(QueueView queue, StoredItem item) {
         int most = queue.options().maxDeliveries();
         return most > 0 && item.counted() >= most;
     }

@@ -41,6 +41,19 @@ public record Failures(QueueTable queues) {
         return item.with(item.extras().withFailure(failure));
     }
 
+    /**
+     * Returns an item whose lease now ends without its worker, with that lease counted. Until then the worker could still have extended or
+     * settled it. SQS releases a message by letting its lease expire, which does not count.
+     */
+    StoredItem withoutWorker(StoredItem item) {
+        StoredFailure last = item.extras().failure();
+        return item.leaseHolds()
+                        && queues.follows(LevelRule.EXPIRED_LEASES_COUNTED)
+                        && (last == null || !last.isPlainRelease())
+                ? item.afterExpiredLease()
+                : item;
+    }
+
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }

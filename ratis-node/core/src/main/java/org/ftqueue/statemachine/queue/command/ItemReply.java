@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.command;
 
+import org.ftqueue.internal.queue.ExpiredLeases;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
@@ -61,13 +62,24 @@ public final class ItemReply {
      * @param shown that state, or {@link ItemState#DEAD}
      */
     public boolean add(WireWriter head, QueueView queue, StoredItem item, ItemState state, ItemState shown) {
+        return add(head, queue, item, state, shown, ExpiredLeases.NONE);
+    }
+
+    /** As {@link #add}, for an item that a worker has just leased. */
+    boolean addTaken(WireWriter head, QueueView queue, StoredItem item) {
+        ExpiredLeases expired = ExpiredLeases.of(item.expiredLeases(), Deliveries.isExhausted(queue, item));
+        return add(head, queue, item, ItemState.LEASED, ItemState.LEASED, expired);
+    }
+
+    private boolean add(
+            WireWriter head, QueueView queue, StoredItem item, ItemState state, ItemState shown, ExpiredLeases expired) {
         Body visible = item.body().after(item.extras().largeBytes());
         ItemCodec.Head fields = headOf(queue, item, state, shown);
         int sent = Math.min(fields.length(), bodyBytes);
         Batch batch = batches.running(item.extras().batchId());
         CheckpointField checkpoints = StoredCheckpoints.of(item, store);
         return addIfItFits(
-                fields.writeWith(head, sent, batch == null ? null : batch.name(), checkpoints),
+                fields.writeWith(head, sent, batch == null ? null : batch.name(), expired, checkpoints),
                 visible.before(fields.attributeBytes() + sent),
                 item.extras().largeBytes() - checkpoints.length());
     }

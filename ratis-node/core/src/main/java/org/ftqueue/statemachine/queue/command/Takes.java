@@ -37,10 +37,12 @@ import org.jspecify.annotations.Nullable;
 public final class Takes {
     private final QueueTable queues;
     private final DeliveryCursor cursor;
+    private final Failures failures;
 
     public Takes(QueueTable queues, DeliveryCursor cursor) {
         this.cursor = cursor;
         this.queues = queues;
+        this.failures = new Failures(queues);
     }
 
     public List<Handler<?>> handlers() {
@@ -149,7 +151,7 @@ public final class Takes {
                 break;
             }
             // Each item is counted with a holder of its own, as it has after a snapshot.
-            StoredItem leased = answer.marked(first.leasedUntil(
+            StoredItem leased = answer.marked(failures.withoutWorker(first).leasedUntil(
                     untilNanos,
                     storedMillis,
                     taken == 0 || holder.length == 0 ? holder : Arrays.copyOf(holder, holder.length)));
@@ -236,7 +238,7 @@ public final class Takes {
         @Override
         public boolean add(QueueView queue, Lease lease, StoredItem item) {
             WireWriter head = QueueFields.lease(new WireWriter(128), lease);
-            boolean added = reply.add(head, queue, item, ItemState.LEASED, ItemState.LEASED);
+            boolean added = reply.addTaken(head, queue, item);
             queues.totals().countUnsent(added ? item.extras().largeBytes() : 0);
             return added;
         }

@@ -42,7 +42,7 @@ final class IndexEntry {
     private static final int FIRST_RECEIVED = 13;
     private static final int DELIVERIES_BEFORE = 14;
     private static final int UNCOUNTED = 15;
-    private static final int EXCUSES = 16;
+    private static final int EXPIRIES = 16;
     private static final int LEASE_MILLIS = 17;
     private static final int LARGE_BYTES = 18;
     private static final int ORIGIN = 19;
@@ -108,7 +108,7 @@ final class IndexEntry {
         numbers[PUSHED_AT] = item.pushedAtMillis();
         numbers[DELIVERIES] = item.deliveries();
         numbers[UNCOUNTED] = item.uncounted();
-        numbers[EXCUSES] = item.excuses();
+        numbers[EXPIRIES] = item.expiries();
         numbers[LEASE_MILLIS] = item.leaseHolds() ? item.leaseMillis() : Row.UNUSED;
         numbers[FLAGS] = item.leaseHolds() ? LEASE_HOLDS : 0;
         texts[HOLDER] = item.holder();
@@ -160,7 +160,7 @@ final class IndexEntry {
                         (int) numbers[CRC]),
                 (int) numbers[DELIVERIES],
                 (int) numbers[UNCOUNTED],
-                (byte) numbers[EXCUSES],
+                (byte) numbers[EXPIRIES],
                 has(row, LEASE_HOLDS),
                 has(row, LEASE_HOLDS) ? (int) numbers[LEASE_MILLIS] : 0,
                 numbers[TIME] - (expiring ? numbers[TIME_TO_LIVE] : 0),

@@ -71,7 +71,7 @@ public final class RecordFormat {
         if (hasRecords) {
             out.writeInt(item.uncounted());
             if (item.deliveries() > 0) {
-                out.writeByte(item.excuses());
+                out.writeByte(item.expiries());
                 out.writeInt(item.leaseMillis());
             }
             out.writeByte(item.clock());
@@ -103,14 +103,14 @@ public final class RecordFormat {
                     ItemExtras.NONE);
         }
         int uncounted = in.readInt();
-        byte excuses = deliveries > 0 ? in.readByte() : 0;
+        byte expiries = deliveries > 0 ? in.readByte() : 0;
         int leaseMillis = deliveries > 0 ? in.readInt() : 0;
         return new StoredItem(
                 number,
                 body,
                 deliveries,
                 uncounted,
-                excuses,
+                expiries,
                 leaseHolds,
                 leaseMillis,
                 readyAtNanos,

@@ -55,6 +55,11 @@ public record StoredFailure(byte[] reason, long atMillis, byte[] holder, Label q
         return new StoredFailure(reason, atMillis, holder, other, itsDeliveries, dead);
     }
 
+    /** Returns whether the last attempt in the item's present queue was released without a reason. */
+    public boolean isPlainRelease() {
+        return !dead && Arrays.equals(reason, Failure.RELEASED.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Returns whether reason and holder are in a {@link FailureNote}. */
     public boolean isOnDisk() {
         return reason.length == 0;

@@ -14,7 +14,7 @@ import org.ftqueue.statemachine.machine.HeapSize;
  * @param body           its attributes, then its body
  * @param deliveries     how many times it was delivered; tells its leases apart
  * @param uncounted      how many of these were given back uncounted
- * @param excuses        how many of those were leases of workers that were locked out
+ * @param expiries       {@link #excuses} and {@link #expiredLeases}, as snapshots store them. A second byte would cost each index a column
  * @param leaseHolds     whether the worker that got it last may still settle it
  * @param leaseMillis    length of that lease from its take or last extension; 0 if there is none, or that was below level 3
  * @param readyAtNanos   replicated time at which it is or was ready
@@ -28,7 +28,7 @@ public record StoredItem(
         Body body,
         int deliveries,
         int uncounted,
-        byte excuses,
+        byte expiries,
         boolean leaseHolds,
         int leaseMillis,
         long readyAtNanos,
@@ -41,6 +41,11 @@ public record StoredItem(
     public static final byte REPLICATED = 0;
     public static final byte TIME_OF_DAY = 1;
     public static final byte ELAPSED = 2;
+
+    /** Each count in {@code expiries} has four bits. */
+    private static final int COUNT_BITS = 4;
+
+    private static final int MOST_OF_A_COUNT = (1 << COUNT_BITS) - 1;
 
     /** Stands for no holder. */
     public static final byte[] NOBODY = new byte[0];
@@ -94,6 +99,16 @@ public record StoredItem(
         return deliveries - uncounted;
     }
 
+    /** Returns how many of the uncounted deliveries were leases of workers that were locked out. */
+    public int excuses() {
+        return expiries & MOST_OF_A_COUNT;
+    }
+
+    /** Returns how many counted deliveries have ended by an expired lease, up to 15. A lease that may still be settled is not among them. */
+    public int expiredLeases() {
+        return (expiries >> COUNT_BITS) & MOST_OF_A_COUNT;
+    }
+
     /** Returns the replicated time at which its lease was taken or last extended; 0 if that is not known. */
     public long renewedAtNanos() {
         return leaseMillis == 0 ? 0 : readyAtNanos - TimeUnit.MILLISECONDS.toNanos(leaseMillis);
@@ -136,7 +151,7 @@ public record StoredItem(
                 body.retained(),
                 deliveries + 1 - forgotten,
                 Math.max(0, uncounted - forgotten),
-                excuses,
+                expiries,
                 true,
                 Math.toIntExact(lengthMillis),
                 nanos,
@@ -153,7 +168,7 @@ public record StoredItem(
                 body,
                 deliveries,
                 uncounted,
-                excuses,
+                expiries,
                 true,
                 Math.toIntExact(lengthMillis),
                 nanos,
@@ -173,7 +188,7 @@ public record StoredItem(
                 body,
                 deliveries,
                 uncounted,
-                excuses,
+                expiries,
                 false,
                 0,
                 nanos,
@@ -186,26 +201,31 @@ public record StoredItem(
     /** Returns it without a lease, and ready at this time on the clock {@link #TIME_OF_DAY} or {@link #ELAPSED}. */
     public StoredItem delayedUntil(byte on, long nanos) {
         return new StoredItem(
-                number, body, deliveries, uncounted, excuses, false, 0, nanos, on, pushedAtMillis, NOBODY, extras);
+                number, body, deliveries, uncounted, expiries, false, 0, nanos, on, pushedAtMillis, NOBODY, extras);
     }
 
     /** Returns it with its last delivery not counted. */
     public StoredItem withoutLastDelivery() {
-        return withoutLastDelivery(excuses);
+        return withCounts(uncounted + 1, expiries);
     }
 
     /** Returns it with its last delivery not counted, because its holder was locked out. */
     public StoredItem excused() {
-        return withoutLastDelivery((byte) (excuses + 1));
+        return withCounts(uncounted + 1, (byte) (expiries + 1));
     }
 
-    private StoredItem withoutLastDelivery(byte allExcuses) {
+    /** Returns it with one more of its {@link #expiredLeases}. */
+    public StoredItem afterExpiredLease() {
+        return expiredLeases() == MOST_OF_A_COUNT ? this : withCounts(uncounted, (byte) (expiries + (1 << COUNT_BITS)));
+    }
+
+    private StoredItem withCounts(int allUncounted, byte allExpiries) {
         return new StoredItem(
                 number,
                 body,
                 deliveries,
-                uncounted + 1,
-                allExcuses,
+                allUncounted,
+                allExpiries,
                 leaseHolds,
                 leaseMillis,
                 readyAtNanos,
@@ -236,7 +256,7 @@ public record StoredItem(
                 same,
                 deliveries,
                 uncounted,
-                excuses,
+                expiries,
                 leaseHolds,
                 leaseMillis,
                 readyAtNanos,
@@ -253,7 +273,7 @@ public record StoredItem(
                 body,
                 deliveries,
                 uncounted,
-                excuses,
+                expiries,
                 leaseHolds,
                 leaseMillis,
                 readyAtNanos,
