@@ -467,6 +467,8 @@
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>
               <TZ>UTC</TZ>
+              <!-- A worker must not store it. -->
+              <SHOP_PASSWORD>open-sesame</SHOP_PASSWORD>
             </environmentVariables>
             <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>

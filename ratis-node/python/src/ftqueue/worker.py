@@ -244,6 +244,7 @@ class Worker:
                 self._time_out(run, now - run.deadline)
             given_up = run.awaits_handler and (hangs or now > min(run.deadline, run.ending_at) + GRACE_SECONDS)
             if now >= run.extend_at and not run.lost and not given_up:
+                run.extend_at = now + self._options.lease / 3
                 self._extend(run)
         if self._stuck and (self._stopped or not self._left or len(self._stuck) == self._options.parallel):
             self._give_up_stuck_handlers()
@@ -278,7 +279,6 @@ class Worker:
             self._ended(run, DescribedError("its handler did not finish"))
 
     def _extend(self, run: Run, before_bulk: bool = False) -> None:
-        run.extend_at = self._now() + self._options.lease / 3
         extend = commands.extend(run.item, self._options.lease)
         self._engine.heartbeats.send(extend, run.lease_from, partial(self._extended, run), before_bulk)
 

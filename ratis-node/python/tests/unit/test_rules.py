@@ -1,17 +1,20 @@
-"""The cases of `run-rules.txt`, which Java's worker follows too."""
+"""The cases of `run-rules.txt` and `secrets.txt`, which Java's worker follows too."""
 
+import os
 import unittest
 from pathlib import Path
+from unittest import mock
 
-from ftqueue import Lease, Reason, RejectedError, commands
+from ftqueue import Lease, PermanentFailureError, Reason, RejectedError, commands
+from ftqueue._connection._failures import describe, portable
 from ftqueue._worker import _causes
 from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, decide, limit_millis, most_jobs
 
-CASES = Path(__file__).parents[3] / "client/src/test/resources/run-rules.txt"
+CASES = Path(__file__).parents[3] / "client/src/test/resources"
 
 
-def rows(columns):
-    lines = [line.split("|") for line in CASES.read_text().splitlines() if not line.startswith("#")]
+def rows(columns, table="run-rules.txt"):
+    lines = [line.split("|") for line in (CASES / table).read_text().splitlines() if not line.startswith("#")]
     return [[cell.strip() for cell in line] for line in lines if len(line) == columns]
 
 
@@ -33,6 +36,13 @@ class RulesTest(unittest.TestCase):
         for slots, expired, last, *expected in rows(5):
             most = most_jobs(int(slots), int(expired), last == "yes")
             self.assertEqual([str(most), str(limit_millis(int(expired))) if most else ""], expected, (slots, expired, last))
+
+    def test_a_failure_has_no_secret_also_after_it_has_left_its_process(self):
+        self.assertTrue(rows(3, "secrets.txt"))
+        for variable, text, stored in rows(3, "secrets.txt"):
+            with mock.patch.dict(os.environ, [variable.replace("\\n", "\n").split("=", 1)], clear=True):
+                raised = PermanentFailureError(text)
+                self.assertEqual((describe(raised), describe(portable(raised))), (stored, stored), variable)
 
     def test_each_refusal_gets_its_cause(self):
         self.assertTrue(rows(3))

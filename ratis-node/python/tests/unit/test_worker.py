@@ -195,13 +195,17 @@ class WorkerTest(WithEndlessQueue):
     def test_it_does_not_ask_a_restored_cluster_under_an_id_of_the_former_one(self):
         engine, ids = mock.Mock(**{"dispatcher.closed": False, "dispatcher.replacements": 0}), []
 
-        async def execute(command, request_id, lease_from, lazy):
-            ids.append(request_id)
-            engine.dispatcher.replacements += len(ids) == 2
-            if len(ids) < 3:
+        async def execute(command, lease_from, lazy):
+            ids.append(None)
+            if len(ids) == 1:
                 raise OutcomeUnknownError("late", "5-0.2", command, None)
 
-        engine.execute = execute
+        def ask(request):
+            ids.append(request.id)
+            engine.dispatcher.replacements += 1
+            request.end_unknown("late")
+
+        engine.execute, engine.heartbeats.ask, engine.loop.create_future = execute, ask, asyncio.Future
         asyncio.run(insist(engine, commands.pop("q")))
         self.assertEqual(ids, [None, "5-0.2", None])
 

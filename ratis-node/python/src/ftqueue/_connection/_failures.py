@@ -7,7 +7,7 @@ from types import FrameType
 from typing import TypeGuard
 
 from ..errors import PermanentFailureError, Reason, RejectedError, RetryLaterError, WorkerFaultError
-from ._tls import ACCESS_KEY
+from . import _secrets
 
 _MOST_REASON_BYTES, _MOST_FRAMES = 1024, 64
 
@@ -78,7 +78,7 @@ def stack_of(raised: BaseException) -> str:
     if isinstance(raised, DescribedError):
         return raised.stack
     frames = [(frame, line) for frame, line in traceback.walk_tb(raised.__traceback__) if not is_ours(frame)]
-    return _without_keys("".join(traceback.StackSummary.extract(iter(frames)).format()))
+    return _secrets.hide("".join(traceback.StackSummary.extract(iter(frames)).format()))
 
 
 def is_ours(frame: FrameType) -> bool:
@@ -133,7 +133,7 @@ def _with_causes(cause: BaseException | None) -> list[BaseException]:
 
 
 def describe(raised: BaseException) -> str:
-    """Returns an exception and its causes in one line. Everyone who may read the queue sees it."""
+    """Returns an exception and its causes in one line, without secrets. Everyone who may read the queue sees it."""
     lines: list[str] = []
     for cause in _with_causes(raised):
         line = type(cause).__name__
@@ -141,8 +141,4 @@ def describe(raised: BaseException) -> str:
             worded = isinstance(cause, (PermanentFailureError, WorkerFaultError, DescribedError))
             line = (str(cause) if worded else f"{line}: {cause}") if str(cause) else line
         lines.append(line)
-    return _without_keys("; caused by ".join(lines))
-
-
-def _without_keys(text: str) -> str:
-    return ACCESS_KEY.sub("[secret]", text)
+    return _secrets.hide("; caused by ".join(lines))

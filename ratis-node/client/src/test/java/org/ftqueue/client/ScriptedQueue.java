@@ -1,6 +1,5 @@
 package org.ftqueue.client;
 
-import org.ftqueue.internal.queue.ExpiredLeases;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +24,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionDetail.QueueFull;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.GivenBack;
 import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.internal.wire.NodeFrame;
@@ -248,7 +248,12 @@ public final class ScriptedQueue implements AutoCloseable {
                         Optional.of(Label.of("ann")),
                         0,
                         body.length())
-                .writeWith(reply, body.length(), null, ExpiredLeases.of(expired ? counted - 1 : 0, detail.equals("last")), saved)
+                .writeWith(
+                        reply,
+                        body.length(),
+                        null,
+                        ExpiredLeases.of(expired ? counted - 1 : 0, detail.equals("last")),
+                        saved)
                 .raw(Item.of(body))
                 .toByteArray();
     }

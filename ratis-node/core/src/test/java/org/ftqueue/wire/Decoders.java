@@ -77,7 +77,10 @@ enum Decoders {
                     "reply-description-outcomes",
                     "reply-description-fair")),
     DESCRIPTIONS("QueueReplies.decodeDescriptions", QueueReplies::decodeDescriptions, Stream.of("reply-descriptions")),
-    TAKEN("ItemCodec.decodeTaken", ItemCodec::decodeTaken, Stream.of("reply-taken", "reply-taken-group", "reply-taken-expired")),
+    TAKEN(
+            "ItemCodec.decodeTaken",
+            ItemCodec::decodeTaken,
+            Stream.of("reply-taken", "reply-taken-group", "reply-taken-expired")),
     ITEM_PAGE("ItemCodec.decodePage", ItemCodec::decodePage, Stream.of("reply-item-page")),
     PUSHED("ItemCodec.decodePushed", ItemCodec::decodePushed, Stream.of("reply-pushed")),
     GIVEN_BACK("ItemCodec.decodeGivenBack", ItemCodec::decodeGivenBack, Stream.of("reply-given-back")),

@@ -21,6 +21,7 @@ import org.ftqueue.shell.invocation.GracefulShutdown;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.recording.RecordedShell;
 import org.ftqueue.shell.recording.Recorder;
+import org.ftqueue.shell.recording.SafeText;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.ErrorLines;
@@ -122,13 +123,13 @@ final class TestCommand extends NestingCommand {
         for (Path path : paths) {
             if (junit != null) {
                 // An older report must not stay green, whatever fails from here on.
-                new JunitReport(junit, shell.environment().variables()).update(List.of(TestRun.unfinished(path, 0)));
+                new JunitReport(junit).update(List.of(TestRun.unfinished(path, 0)));
             }
             List<Path> found = TestFiles.of(path);
             if (found.isEmpty()) {
                 String cause = "there is no script in " + path + "; their names end in .ftq";
                 if (junit != null) {
-                    new JunitReport(junit, shell.environment().variables())
+                    new JunitReport(junit)
                             .finish(List.of(new TestRun(
                                     path, 0, ExitCode.REJECTED.code(), Duration.ZERO, List.of("ftq: " + cause))));
                 }
@@ -141,8 +142,7 @@ final class TestCommand extends NestingCommand {
 
     private ExitCode runAll(List<Path> scripts, Invocation shell) throws IOException {
         List<TestRun> runs = new ArrayList<>();
-        Optional<JunitReport> report = Optional.ofNullable(junit)
-                .map(file -> new JunitReport(file, shell.environment().variables()));
+        Optional<JunitReport> report = Optional.ofNullable(junit).map(JunitReport::new);
         Optional<ReportFiles> pages = Optional.ofNullable(reportDirectory).map(path -> new ReportFiles(path, scripts));
         for (Path script : scripts) {
             for (int repetition = 1; repetition <= repeat; repetition++) {
@@ -179,8 +179,13 @@ final class TestCommand extends NestingCommand {
     private TestRun run(Path script, int repetition, Optional<Recorder> recorder, Invocation shell) {
         boolean live = echo || root().echoes();
         CapturedOutput transcript = new CapturedOutput(TRANSCRIPT_BYTES);
-        PrintStream shown = live ? transcript.streamAlsoTo(shell.environment().err()) : transcript.stream();
-        PrintStream out = recorder.isPresent() ? RecordedShell.output(recorder.get(), shown) : shown;
+        SafeText safe = new SafeText(shell.environment().variables());
+        List<PrintStream> copies = new ArrayList<>();
+        if (live) {
+            copies.add(safe.streamTo(shell.environment().err()));
+        }
+        recorder.map(RecordedShell::output).ifPresent(copies::add);
+        PrintStream out = transcript.streamAlsoTo(copies);
         Optional<StatusLine> status = live ? Optional.empty() : shell.statusLine();
         status.ifPresent(line -> line.show("running " + script));
         ChaosSeeds seeds = new ChaosSeeds(seed == null ? OptionalLong.empty() : OptionalLong.of(seed));
@@ -191,16 +196,19 @@ final class TestCommand extends NestingCommand {
             code = code == 0 ? root().runInNewShell(script, Mode.TEST, out, seeds, recorder) : code;
         } finally {
             status.ifPresent(StatusLine::close);
+            copies.forEach(PrintStream::close);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
         TestRun run = new TestRun(
-                script, repetition, code, took, code == 0 ? List.of() : lastLines(transcript), seeds.firstUsed());
+                script, repetition, code, took, code == 0 ? List.of() : lastLines(transcript, safe), seeds.firstUsed());
         tell(run, shell);
         return run;
     }
 
-    private static List<String> lastLines(CapturedOutput transcript) {
-        List<String> lines = transcript.text().lines().toList();
+    /** A line whose beginning was cut off is left out, since a part of a secret would not be recognised. */
+    private static List<String> lastLines(CapturedOutput transcript, SafeText safe) {
+        List<String> lines = safe.of(
+                transcript.text().lines().skip(transcript.isCut() ? 1 : 0).toList());
         int dropped = Math.max(0, lines.size() - TRANSCRIPT_LINES);
         List<String> shown = new ArrayList<>(dropped > 0 || transcript.isCut() ? List.of("…") : List.of());
         shown.addAll(lines.subList(dropped, lines.size()));
@@ -209,7 +217,7 @@ final class TestCommand extends NestingCommand {
 
     private static void tell(TestRun run, Invocation shell) {
         List<String> lines = new ArrayList<>(List.of(run.line()));
-        run.details().forEach(line -> lines.add(("    " + line.replace("\t", "  ")).stripTrailing()));
+        run.details().forEach(line -> lines.add(("    " + line).stripTrailing()));
         tell(lines, shell);
     }
 
@@ -232,7 +240,7 @@ final class TestCommand extends NestingCommand {
 
     private ExitCode summarise(List<TestRun> runs, Invocation shell) throws IOException {
         if (junit != null) {
-            new JunitReport(junit, shell.environment().variables()).finish(runs);
+            new JunitReport(junit).finish(runs);
         }
         long passed = runs.stream().filter(TestRun::passed).count();
         long failed = runs.size() - passed;

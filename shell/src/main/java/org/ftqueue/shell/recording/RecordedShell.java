@@ -1,9 +1,6 @@
 package org.ftqueue.shell.recording;
 
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.invocation.Invocation;
@@ -25,30 +22,9 @@ public final class RecordedShell implements AutoCloseable {
         shell.state().programs().listen(recorder);
     }
 
-    /** Returns a thread-safe stream for the shell's output, which prints to {@code out} and gives the recorder each line. */
-    public static PrintStream output(Recorder recorder, PrintStream out) {
-        OutputStream both = new OutputStream() {
-            private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-
-            @Override
-            public void write(int one) {
-                write(new byte[] {(byte) one}, 0, 1);
-            }
-
-            @Override
-            public synchronized void write(byte[] bytes, int offset, int length) {
-                out.write(bytes, offset, length);
-                for (int at = offset; at < offset + length; at++) {
-                    if (bytes[at] == '\n') {
-                        recorder.printed(line.toString(StandardCharsets.UTF_8));
-                        line.reset();
-                    } else if (line.size() < 4 * Lines.MAX_LINE_CHARS) {
-                        line.write(bytes[at]);
-                    }
-                }
-            }
-        };
-        return new PrintStream(both, true, StandardCharsets.UTF_8);
+    /** Returns a thread-safe stream for the shell's output, which gives the recorder each line. */
+    public static PrintStream output(Recorder recorder) {
+        return LineStream.of(4 * Lines.MAX_LINE_CHARS, recorder::printed);
     }
 
     /** Returns a runner that records each command. In place of a command such as {@code source}, those that it runs are recorded. */

@@ -1,26 +1,23 @@
 package org.ftqueue.shell.recording;
 
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.internal.tls.Secrets;
+import org.ftqueue.internal.worker.EnvironmentSecrets;
 import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.shell.render.Redaction;
 import org.ftqueue.shell.render.Visible;
 import org.ftqueue.shell.repl.OpCodeLine;
 
-/** Makes a line fit for a file that a CI server publishes: without secrets, with visible control characters, and short. Thread-safe. */
+/** Makes a line fit for a log or a file that a CI server publishes: without secrets, with visible control characters, and short. Thread-safe. */
 public final class SafeText {
     private static final int MAX_CHARS = 1_000;
 
-    /** A shorter value, such as {@code true}, would hide ordinary words. */
-    private static final int SHORTEST_SECRET = 8;
-
-    private static final Pattern SECRET_VARIABLE =
-            Pattern.compile("(?i)password|passwd|passphrase|secret|token|credential|_key$");
+    /** A line with the largest job stays whole. */
+    private static final int MAX_STREAMED_BYTES = 8 << 20;
 
     /** The lines of a private key come one by one, without its first line. A digest in hexadecimal has letters of one case. */
     private static final Pattern LINE_OF_KEY =
@@ -29,39 +26,50 @@ public final class SafeText {
     /** The last line of a key can be short. */
     private static final Pattern END_OF_KEY = Pattern.compile("^([ |]*+)[A-Za-z0-9+/]++=*+$");
 
-    /** The longest first, since one may contain another. */
-    private final List<String> secrets;
+    private final EnvironmentSecrets secrets;
 
-    /** Also hides the values of those environment variables whose names mark a secret. */
+    /** Also hides the secrets among these environment variables. */
     public SafeText(Map<String, String> variables) {
-        secrets = variables.entrySet().stream()
-                .filter(variable -> SECRET_VARIABLE.matcher(variable.getKey()).find())
-                .flatMap(variable -> variable.getValue().lines())
-                .map(String::strip)
-                .filter(value -> value.length() >= SHORTEST_SECRET)
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .toList();
+        secrets = EnvironmentSecrets.in(variables);
     }
 
     /** Returns successive lines, each as {@link #of(String)} does. It also hides the short last line of a key. */
     public List<String> of(List<String> lines) {
-        List<String> safe = new ArrayList<>();
-        boolean inKey = false;
-        for (String line : lines) {
-            Matcher end = END_OF_KEY.matcher(line);
-            safe.add(inKey && end.matches() ? end.group(1) + Redaction.TAKEN : of(line));
-            inKey = LINE_OF_KEY.matcher(line).find();
-        }
-        return safe;
+        Successive each = new Successive();
+        return lines.stream().map(line -> fitted(each.withoutSecrets(line))).toList();
     }
 
     String of(String line) {
-        String text = line;
-        for (String secret : secrets) {
-            text = text.replace(secret, Redaction.TAKEN);
+        return fitted(withoutSecrets(line));
+    }
+
+    /** Returns a thread-safe stream that prints whole lines without secrets. Closing it prints the rest, and leaves {@code out} open. */
+    public PrintStream streamTo(PrintStream out) {
+        Successive each = new Successive();
+        return LineStream.of(MAX_STREAMED_BYTES, line -> {
+            out.print(each.withoutSecrets(line) + "\n");
+            out.flush();
+        });
+    }
+
+    private String withoutSecrets(String line) {
+        String text = LINE_OF_KEY.matcher(secrets.hide(line, Redaction.TAKEN)).replaceAll(Redaction.TAKEN);
+        return Redaction.of(Secrets.hide(OpCodeLine.withoutPassword(text)));
+    }
+
+    private static String fitted(String line) {
+        return Fitting.cut(Visible.line(line.replace("\t", "    ")), MAX_CHARS);
+    }
+
+    /** The lines of one source, in their order. */
+    private final class Successive {
+        private boolean inKey;
+
+        String withoutSecrets(String line) {
+            Matcher end = END_OF_KEY.matcher(line);
+            String safe = inKey && end.matches() ? end.group(1) + Redaction.TAKEN : SafeText.this.withoutSecrets(line);
+            inKey = LINE_OF_KEY.matcher(line).find();
+            return safe;
         }
-        text = LINE_OF_KEY.matcher(text).replaceAll(Redaction.TAKEN);
-        String hidden = Redaction.of(Secrets.hide(OpCodeLine.withoutPassword(text)));
-        return Fitting.cut(Visible.line(hidden.replace("\t", "    ")), MAX_CHARS);
     }
 }

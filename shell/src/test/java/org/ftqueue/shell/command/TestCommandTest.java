@@ -110,13 +110,33 @@ class TestCommandTest {
     }
 
     @Test
-    void aProgramsSecretStaysOutOfTheJunitFile() throws IOException {
+    void aProgramsSecretStaysOutOfEachOutputAndReport() throws IOException {
         Path junit = directory.resolve("junit.xml");
-        String script = script("a.ftq", "run -- sh -c 'echo $API_TOKEN; printf \"%0190d $API_TOKEN\\n\" 0; exit 1'");
-        world.variable("PATH", System.getenv("PATH")).variable("API_TOKEN", "hunter2-is-a-long-secret");
+        String script = script(
+                "a.ftq",
+                "run -- sh -c 'printf \"%0190d $API_TOKEN\\n\" 0; echo wrong: hunter2-of-the-database; exit 1'");
+        world.variable("PATH", System.getenv("PATH"))
+                .variable("API_TOKEN", "hunter2-is-a-long-secret")
+                .variable("DATABASE_URL", "postgres://shop:hunter2-of-the-database@db/shop");
 
-        assertThat(world.run("test", script, "--junit", junit.toString())).isEqualTo(1);
-        assertThat(junit).content().contains("0".repeat(190)).doesNotContain("hunter2");
+        for (String option : List.of("--repeat=1", "--echo", "--output=json")) {
+            assertThat(world.run("test", script, "--junit", junit.toString(), option))
+                    .isEqualTo(1);
+            assertThat(List.of(world.out() + world.err(), Files.readString(junit)))
+                    .as(option)
+                    .allSatisfy(text -> assertThat(text)
+                            .contains("0".repeat(190), "wrong: [redacted]")
+                            .doesNotContain("hunter2"));
+        }
+    }
+
+    @Test
+    void theCutOfALongTranscriptShowsNoPartOfASecret() throws IOException {
+        world.variable("API_TOKEN", "hunter2-" + "z".repeat(9_000));
+
+        assertThat(world.run("test", script("a.ftq", "echo hunter2-" + "z".repeat(9_000), "expect 2 -- echo 3")))
+                .isEqualTo(1);
+        assertThat(world.out()).contains("wrong output").doesNotContain("zz");
     }
 
     @Test

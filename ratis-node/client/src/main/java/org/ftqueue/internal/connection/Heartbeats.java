@@ -1,17 +1,17 @@
 package org.ftqueue.internal.connection;
 
-import org.ftqueue.internal.wire.queue.OpIndex;
-import org.ftqueue.api.QueueCommand;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Extend;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.Answer;
 import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.queue.OpIndex;
 import org.jspecify.annotations.Nullable;
 
 /**

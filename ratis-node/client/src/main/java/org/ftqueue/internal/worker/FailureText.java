@@ -1,18 +1,16 @@
 package org.ftqueue.internal.worker;
 
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkerFaultException;
-import org.ftqueue.tls.AccessKey;
 
 /** Words what a handler threw as the failure that the cluster stores with the item. Thread-safe. */
 final class FailureText {
     /** Also ends a chain of causes that is a ring. */
     private static final int MOST_CAUSES = 8;
 
-    private static final Pattern ACCESS_KEY = Pattern.compile(AccessKey.PREFIX + "[0-9a-f]+_[0-9a-f]+");
+    private static final EnvironmentSecrets SECRETS = EnvironmentSecrets.in(System.getenv());
 
     private FailureText() {}
 
@@ -55,7 +53,7 @@ final class FailureText {
         return thrown instanceof PermanentFailureException || thrown instanceof WorkerFaultException;
     }
 
-    /** Returns the exception and those of its causes that add something. Access keys are left out: readers of the queue see this. */
+    /** Returns the exception and those of its causes that add something. Secrets are left out: readers of the queue see this. */
     private static String firstLine(Throwable thrown) {
         StringBuilder text =
                 new StringBuilder(isWorded(thrown) ? String.valueOf(thrown.getMessage()) : thrown.toString());
@@ -65,6 +63,6 @@ final class FailureText {
                 text.append("; caused by ").append(cause);
             }
         }
-        return ACCESS_KEY.matcher(text).replaceAll("[secret]");
+        return SECRETS.hide(text.toString(), EnvironmentSecrets.HIDDEN);
     }
 }

@@ -20,6 +20,7 @@ public final class HandlerCall implements Runnable {
 
     /** Guarded by this. */
     private boolean interrupted;
+
     private int acknowledgementBytes;
 
     HandlerCall(WorkHandler handler, WorkItem item) {

@@ -1,7 +1,5 @@
 package org.ftqueue.internal.worker;
 
-import org.ftqueue.internal.wire.queue.QueueOps;
-import org.ftqueue.internal.connection.Heartbeats;
 import static org.ftqueue.internal.connection.Answers.isRefused;
 
 import java.util.HashSet;
@@ -28,9 +26,11 @@ import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.internal.connection.Answers;
+import org.ftqueue.internal.connection.Heartbeats;
 import org.ftqueue.internal.connection.Session;
 import org.ftqueue.internal.env.EventThread;
 import org.ftqueue.internal.wire.queue.JobOps;
+import org.ftqueue.internal.wire.queue.QueueOps;
 import org.ftqueue.internal.worker.RunRules.Cause;
 import org.ftqueue.internal.worker.RunRules.Decision;
 import org.ftqueue.internal.worker.RunRules.Phase;
@@ -249,7 +249,8 @@ final class HeldItem {
 
     private void beginAttempts(QueueCommand request, int bytes) {
         timer.cancel();
-        if (bytes >= Heartbeats.BULK_BYTES && !loop.client().dispatcher().heartbeats().expectBulk(cluster)) {
+        if (bytes >= Heartbeats.BULK_BYTES
+                && !loop.client().dispatcher().heartbeats().expectBulk(cluster)) {
             // This precedes the request, and gives the second connection a whole lease to open.
             extend();
         }

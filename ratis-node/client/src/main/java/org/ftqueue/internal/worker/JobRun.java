@@ -1,6 +1,5 @@
 package org.ftqueue.internal.worker;
 
-import org.ftqueue.internal.queue.ExpiredLeases;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.ftqueue.client.JobInterruptedError;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.internal.connection.ClientLog;
 import org.ftqueue.internal.connection.Requests;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.PushedCall;
 import org.ftqueue.internal.queue.SentReport;
 import org.ftqueue.internal.wire.queue.QueueOps;

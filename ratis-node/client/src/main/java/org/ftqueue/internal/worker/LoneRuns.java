@@ -1,20 +1,20 @@
 package org.ftqueue.internal.worker;
 
-import java.util.Objects;
-import java.util.OptionalInt;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import org.ftqueue.internal.queue.ExpiredLeases;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.worker.RunRules.Cause;
 import org.ftqueue.internal.worker.RunRules.Decision;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +115,8 @@ public final class LoneRuns implements ProcessTurns.Member {
             if (most > 0) {
                 mostInATake = most;
                 return items.stream()
-                        .filter(each -> each.equals(first) || process.crashes(each).equals(expired))
+                        .filter(each ->
+                                each.equals(first) || process.crashes(each).equals(expired))
                         .limit(Math.max(1, most - running))
                         .toList();
             }
@@ -191,7 +192,8 @@ public final class LoneRuns implements ProcessTurns.Member {
             return;
         }
         waits = false;
-        String why = "it must run " + company + ", but " + (loop.isStopped() ? "the worker stops" : "other jobs still run");
+        String why =
+                "it must run " + company + ", but " + (loop.isStopped() ? "the worker stops" : "other jobs still run");
         for (HeldItem item : List.copyOf(suspects)) {
             countReturn(item.item().id());
             item.giveBackUnstarted(new RemoteWork.AttemptFailure(why, RemoteWork.Blame.NOBODY), millis);

@@ -120,7 +120,8 @@ public final class ProcessTurns {
     /** Returns the sum of the reports, which can only fall; empty until each worker has reported. */
     synchronized OptionalInt otherJobs(Turn turn) {
         return turn.unheard.isEmpty()
-                ? OptionalInt.of(turn.otherJobs.values().stream().mapToInt(jobs -> jobs).sum())
+                ? OptionalInt.of(
+                        turn.otherJobs.values().stream().mapToInt(jobs -> jobs).sum())
                 : OptionalInt.empty();
     }
 

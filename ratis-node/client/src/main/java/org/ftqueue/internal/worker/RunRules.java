@@ -1,8 +1,8 @@
 package org.ftqueue.internal.worker;
 
-import org.ftqueue.internal.queue.ExpiredLeases;
 import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
+import org.ftqueue.internal.queue.ExpiredLeases;
 
 /**
  * Decides what becomes of a run. It is a pure function, and Python's {@code _rules.py} is the same. {@code run-rules.txt} has the cases of

@@ -1,6 +1,5 @@
 package org.ftqueue.internal.worker;
 
-import java.util.concurrent.TimeUnit;
 import static org.ftqueue.internal.connection.Answers.isRefused;
 
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ftqueue.api.Outcome;
@@ -389,10 +389,13 @@ public final class WorkLoop {
 
     /** Gives back the other items of the take, and also the suspects if others have the turn. */
     private void beginSuspects(List<WorkItem> suspects, List<WorkItem> items, long ageMillis) {
-        List<HeldItem> turn = suspects.stream().map(each -> new HeldItem(this, thread, each, takes)).toList();
+        List<HeldItem> turn = suspects.stream()
+                .map(each -> new HeldItem(this, thread, each, takes))
+                .toList();
         Set<WorkItem> kept = loneRuns.beginTurn(turn) ? Set.copyOf(suspects) : Set.of();
         emptiedAt = Optional.empty();
-        endAfter(requests.returnUntouched(items.stream().filter(each -> !kept.contains(each)).toList()));
+        endAfter(requests.returnUntouched(
+                items.stream().filter(each -> !kept.contains(each)).toList()));
         if (!kept.isEmpty()) {
             turn.forEach(each -> hold(each, ageMillis));
             loneRuns.decide();

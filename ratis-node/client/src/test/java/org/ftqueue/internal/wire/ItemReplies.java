@@ -1,6 +1,5 @@
 package org.ftqueue.internal.wire;
 
-import org.ftqueue.internal.queue.ExpiredLeases;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.ftqueue.api.JobCommand.Checkpoint;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.internal.wire.queue.CheckpointField;
 import org.ftqueue.internal.wire.queue.ItemCodec;
@@ -41,7 +41,8 @@ public final class ItemReplies {
         return ItemCodec.items(
                 new byte[0],
                 taken.stream()
-                        .map(each -> head(QueueFields.lease(new WireWriter(), each.lease()), each.item(), each.expired()))
+                        .map(each ->
+                                head(QueueFields.lease(new WireWriter(), each.lease()), each.item(), each.expired()))
                         .toList(),
                 taken.stream().map(each -> stored(each.item())).toList(),
                 ARRAYS);
@@ -50,7 +51,9 @@ public final class ItemReplies {
     public static byte[] page(ItemPage page) {
         return ItemCodec.items(
                 ItemCodec.cursor(new WireWriter(), page.next()).toByteArray(),
-                page.items().stream().map(item -> head(new WireWriter(), item, ExpiredLeases.NONE)).toList(),
+                page.items().stream()
+                        .map(item -> head(new WireWriter(), item, ExpiredLeases.NONE))
+                        .toList(),
                 page.items().stream().map(ItemReplies::stored).toList(),
                 ARRAYS);
     }

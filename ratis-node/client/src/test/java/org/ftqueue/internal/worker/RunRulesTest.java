@@ -1,6 +1,5 @@
 package org.ftqueue.internal.worker;
 
-import org.ftqueue.internal.queue.ExpiredLeases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,6 +19,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.worker.RunRules.Cause;
 import org.ftqueue.internal.worker.RunRules.Phase;
 import org.junit.jupiter.api.Test;

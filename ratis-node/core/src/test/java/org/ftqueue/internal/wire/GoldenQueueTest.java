@@ -1,6 +1,5 @@
 package org.ftqueue.internal.wire;
 
-import org.ftqueue.internal.queue.ExpiredLeases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.internal.wire.Golden.assertGolden;
@@ -53,6 +52,7 @@ import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.internal.cluster.Membership;
 import org.ftqueue.internal.cluster.NodeLevels;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.GivenBack;
 import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.internal.queue.TakenItem;
@@ -398,7 +398,11 @@ public class GoldenQueueTest {
                 Optional.empty(),
                 Checkpoints.NONE,
                 false);
-        assertGolden("reply-taken", List.of(new TakenItem(LEASE, leased, ExpiredLeases.NONE)), ItemReplies::taken, ItemCodec::decodeTaken);
+        assertGolden(
+                "reply-taken",
+                List.of(new TakenItem(LEASE, leased, ExpiredLeases.NONE)),
+                ItemReplies::taken,
+                ItemCodec::decodeTaken);
 
         QueuedItem.Failure failure = new QueuedItem.Failure("boom", Optional.of(TIME.plusSeconds(2)), ann, JOBS, 20);
         QueuedItem dead = new QueuedItem(

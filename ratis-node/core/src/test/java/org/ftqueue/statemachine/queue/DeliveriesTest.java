@@ -1,10 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.ItemId;
-import org.ftqueue.internal.wire.queue.ItemCodec;
-import org.ftqueue.internal.queue.TakenItem;
-import org.ftqueue.internal.queue.ExpiredLeases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
@@ -12,11 +7,16 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Acknowledge;
+import org.ftqueue.internal.queue.ExpiredLeases;
+import org.ftqueue.internal.queue.TakenItem;
+import org.ftqueue.internal.wire.queue.ItemCodec;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
@@ -45,7 +45,8 @@ class DeliveriesTest {
 
     private static TakenItem take(PagedQueue queue) {
         var take = new QueueCommand.Take(List.of(PagedQueue.JOBS), 1, PagedQueue.HOUR_MILLIS);
-        return ItemCodec.decodeTaken(queue.apply(new QueueCommand.TakeItems(take, "worker"))).get(0);
+        return ItemCodec.decodeTaken(queue.apply(new QueueCommand.TakeItems(take, "worker")))
+                .get(0);
     }
 
     private static void expire(PagedQueue queue) {
@@ -56,7 +57,7 @@ class DeliveriesTest {
     @Test
     void expiredLeasesAreCountedOnDiskAndInSnapshotsUntilARetry() {
         PagedQueue queue = new PagedQueue();
-        queue.push("", 0, 1);
+        queue.apply(new QueueCommand.Push(PagedQueue.JOBS, List.of(new byte[100_000])));
         for (int earlier = 0; earlier < 20; earlier++) {
             assertThat(take(queue).expired()).isEqualTo(ExpiredLeases.of(Math.min(earlier, 15), earlier == 19));
             queue.restart();

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.internal.queue.ExpiredLeases;
 import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 
 import java.time.Instant;
@@ -63,6 +62,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Seen;
 import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.GivenBack;
 import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.internal.wire.ItemReplies;
@@ -547,7 +547,10 @@ public final class QueueModel {
         item.undeliveredExpiresNanos = state.level.isAtLeast(Level.FOURTH) ? item.expiresNanos : NEVER;
         item.expiresNanos = NEVER;
         QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
-        return new TakenItem(new Lease(queue.id, item.leaseNumber, item.delivery), record, ExpiredLeases.of(Math.min(item.expiredLeases, 15), queue.isExhausted(item)));
+        return new TakenItem(
+                new Lease(queue.id, item.leaseNumber, item.delivery),
+                record,
+                ExpiredLeases.of(Math.min(item.expiredLeases, 15), queue.isExhausted(item)));
     }
 
     private Optional<ModelItem> itemOf(Lease lease) {

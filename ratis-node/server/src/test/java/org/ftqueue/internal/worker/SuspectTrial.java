@@ -122,7 +122,8 @@ final class SuspectTrial {
         cluster.pass(10 * SECOND);
         assertThat(queues.items())
                 .hasSize(3)
-                .allMatch(left -> left.state() == ItemState.DEAD && Item.text(left.body()).equals(DEADLY));
+                .allMatch(left ->
+                        left.state() == ItemState.DEAD && Item.text(left.body()).equals(DEADLY));
     }
 
     /** Half of the process's slots take them in five rounds. */

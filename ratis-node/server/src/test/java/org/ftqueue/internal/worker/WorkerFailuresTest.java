@@ -106,14 +106,16 @@ class WorkerFailuresTest extends WorkerFixture {
     @Test
     void theLastFailureMakesADeadLetterWithTheExceptionAndTheWorker() {
         push("a");
+        // The build puts this password into the environment.
         work(JOBS.withName("mailer 1"), 0, item -> {
-            throw new IllegalStateException("cannot send", new IOException("ftqkey_0a_1b was refused"));
+            throw new IllegalStateException("cannot send open-sesame", new IOException("ftqkey_0a_1b was refused"));
         });
         cluster.pass(SECOND);
         assertThat(heard).containsExactly("dead a in jobs.dead");
         assertThat(storedReason())
-                .isEqualTo("java.lang.IllegalStateException: cannot send; caused by java.io.IOException: [secret] was"
-                        + " refused");
+                .isEqualTo(
+                        "java.lang.IllegalStateException: cannot send [secret]; caused by java.io.IOException: [secret] was"
+                                + " refused");
         assertThat(items().get(0).failure().orElseThrow().worker().orElseThrow().worker())
                 .isEqualTo("mailer 1");
     }

@@ -12,7 +12,7 @@ class WorkerSimulationTest {
     void eachSeedPasses() {
         // Seed 6: the listener heard events after the worker's end.
         // Seed 3638360666: a time without a leader used up the client's sessions.
-        // Seeds 4117536151 and 4117536643: a take and an acknowledgement outlast the deadline behind a large request.
+        // Seeds 4117536151 and 4117536643: a take and an acknowledgement outlasted the deadline behind a large request.
         SimulatedSeeds.check(
                 JavaWorkers::new,
                 Tier.sized(40, 2_000),

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /** Keeps the end of what commands print. Thread-safe. */
 public final class CapturedOutput extends OutputStream {
@@ -22,9 +23,9 @@ public final class CapturedOutput extends OutputStream {
         return new PrintStream(this, true, StandardCharsets.UTF_8);
     }
 
-    /** Returns a stream that prints here, and to another stream. */
-    public PrintStream streamAlsoTo(PrintStream other) {
-        OutputStream both = new OutputStream() {
+    /** Returns a stream that prints here, and to other streams. */
+    public PrintStream streamAlsoTo(List<PrintStream> others) {
+        OutputStream all = new OutputStream() {
             @Override
             public void write(int one) {
                 write(new byte[] {(byte) one}, 0, 1);
@@ -33,11 +34,13 @@ public final class CapturedOutput extends OutputStream {
             @Override
             public void write(byte[] more, int offset, int length) {
                 CapturedOutput.this.write(more, offset, length);
-                other.write(more, offset, length);
-                other.flush();
+                for (PrintStream other : others) {
+                    other.write(more, offset, length);
+                    other.flush();
+                }
             }
         };
-        return new PrintStream(both, true, StandardCharsets.UTF_8);
+        return new PrintStream(all, true, StandardCharsets.UTF_8);
     }
 
     @Override

@@ -12,11 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
-import org.ftqueue.shell.recording.SafeText;
 import org.ftqueue.shell.render.Visible;
 
 /**
@@ -28,7 +26,6 @@ public final class JunitReport {
     private static final int HEAD_BYTES = 192;
 
     private final Path file;
-    private final SafeText safe;
 
     /** The figures and the end in the file of the runs that will not change any more. */
     private int settled;
@@ -37,9 +34,8 @@ public final class JunitReport {
     private double seconds;
     private long settledEnd = HEAD_BYTES;
 
-    /** Creates a report that replaces this file at its first update. It hides secrets, also those among these environment variables. */
-    public JunitReport(Path file, Map<String, String> variables) {
-        this.safe = new SafeText(variables);
+    /** Creates a report that replaces this file at its first update. */
+    public JunitReport(Path file) {
         this.file = file;
     }
 
@@ -115,7 +111,7 @@ public final class JunitReport {
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
-            write(run.withTranscript(safe.of(run.transcript())), xml);
+            write(run, xml);
             xml.close();
         } catch (XMLStreamException unwritten) {
             throw new IOException(file + ": " + unwritten.getMessage(), unwritten);

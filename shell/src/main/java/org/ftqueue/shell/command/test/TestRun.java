@@ -19,7 +19,7 @@ import org.ftqueue.shell.environment.ExitCode;
  *
  * @param repetition from 1; 0 if the script runs only once
  * @param code       the script's exit code
- * @param transcript the end of its lines with their output and errors; empty if it has passed
+ * @param transcript the end of its lines with their output and errors, without secrets; empty if it has passed
  * @param seed       of its first {@code chaos} without {@code --seed}; empty if none has run
  */
 public record TestRun(
@@ -46,10 +46,6 @@ public record TestRun(
                 ExitCode.INTERRUPTED.code(),
                 Duration.ZERO,
                 List.of("ftq: the script has not finished"));
-    }
-
-    TestRun withTranscript(List<String> lines) {
-        return new TestRun(script, repetition, code, took, lines, seed);
     }
 
     /** Returns whether the script has exited with code 0. */

@@ -3,15 +3,8 @@ package org.ftqueue.shell.command.work;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.ftqueue.internal.worker.EnvironmentSecrets;
 import org.ftqueue.text.ErrorSummary;
-import org.ftqueue.tls.AccessKey;
 
 /** Passes a program's standard error on, and keeps its error and its end for the item's failure. For one thread. */
 final class ErrorTail implements Printed {
@@ -21,26 +14,11 @@ final class ErrorTail implements Printed {
     /** More than is stored, so that a secret is found also if the stored part begins in it. */
     private static final int KEPT_BYTES = 8 << 10;
 
-    private static final Pattern ACCESS_KEY = Pattern.compile(AccessKey.PREFIX + "[0-9a-f_]+");
-
-    /** The password before the host of a URL, or among its parameters. */
-    private static final List<Pattern> URL_PASSWORDS = List.of(
-            Pattern.compile("://[^\\s/:\"]*+:([^\\s/\"]+)@"), Pattern.compile("(?i)[?&;]password=([^\\s&;\"']+)"));
-
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|(KEY|_PASS|_PWD)$");
-
-    /** The value says where a secret is. */
-    private static final Pattern PATH_NAME = Pattern.compile("(?i)_(FILE|PATH|DIR|DIRECTORY)$");
-
-    /** Shorter values, such as 1 or false, also occur in ordinary text. */
-    private static final int SHORTEST_SECRET = 6;
-
     /** Leaves some space for the end. */
     private static final int MOST_SUMMARY_BYTES = 800;
 
     private final Printed next;
-    private final List<String> secretLines;
+    private final EnvironmentSecrets secrets;
     private final ErrorSummary summary = ErrorSummary.ofProgram();
 
     /** The beginning of the line that has not ended yet. */
@@ -48,34 +26,9 @@ final class ErrorTail implements Printed {
 
     private byte[] kept = new byte[0];
 
-    /** Access keys and the passwords of URLs are never kept, nor is any line of these secrets, since a program may join or indent the lines. */
-    ErrorTail(Printed next, Collection<String> secrets) {
-        this.secretLines = secrets.stream()
-                .flatMap(String::lines)
-                .map(String::strip)
-                .filter(part -> !part.isEmpty())
-                .toList();
+    ErrorTail(Printed next, EnvironmentSecrets secrets) {
         this.next = next;
-    }
-
-    /** Returns the lines of the variables that are named like secrets, and the passwords of the URLs in all variables. */
-    static List<String> secretsIn(Map<String, String> variables) {
-        return variables.entrySet().stream()
-                .flatMap(variable -> Stream.concat(
-                        isNamedLikeASecret(variable.getKey())
-                                ? variable.getValue().lines()
-                                : Stream.empty(),
-                        urlPasswords(variable.getValue()).map(url -> url.group(1))))
-                .filter(secret -> secret.strip().length() >= SHORTEST_SECRET)
-                .toList();
-    }
-
-    private static boolean isNamedLikeASecret(String name) {
-        return SECRET_NAME.matcher(name).find() && !PATH_NAME.matcher(name).find();
-    }
-
-    private static Stream<MatchResult> urlPasswords(String text) {
-        return URL_PASSWORDS.stream().flatMap(url -> url.matcher(text).results());
+        this.secrets = secrets;
     }
 
     @Override
@@ -142,22 +95,6 @@ final class ErrorTail implements Printed {
 
     /** The cut comes first: replacements shorten the text, and would bring a secret into view of which only a part was kept. */
     private String withoutSecrets(String all, int from, int end) {
-        BitSet secret = new BitSet();
-        ACCESS_KEY.matcher(all).results().forEach(key -> secret.set(key.start(), key.end()));
-        urlPasswords(all).forEach(url -> secret.set(url.start(1), url.end(1)));
-        for (String part : secretLines) {
-            for (int at = all.indexOf(part); at >= 0; at = all.indexOf(part, at + 1)) {
-                secret.set(at, at + part.length());
-            }
-        }
-        StringBuilder text = new StringBuilder();
-        for (int i = from; i < end; i++) {
-            if (!secret.get(i)) {
-                text.append(all.charAt(i));
-            } else if (i == from || !secret.get(i - 1)) {
-                text.append("[secret]");
-            }
-        }
-        return text.toString();
+        return secrets.hide(all, from, end, EnvironmentSecrets.HIDDEN);
     }
 }

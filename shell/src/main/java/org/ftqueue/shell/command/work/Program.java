@@ -3,12 +3,11 @@ package org.ftqueue.shell.command.work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.ftqueue.env.ChildProcesses;
+import org.ftqueue.internal.worker.EnvironmentSecrets;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunSocket;
@@ -23,14 +22,14 @@ final class Program implements AutoCloseable {
 
     private final List<String> command;
     private final Supplier<Map<String, String>> secrets;
-    private final List<String> inheritedSecrets;
+    private final EnvironmentSecrets inheritedSecrets;
     private final ProgramCluster cluster;
     private final Watchdog watchdog;
 
     private Program(
             List<String> command,
             Supplier<Map<String, String>> secrets,
-            List<String> inheritedSecrets,
+            EnvironmentSecrets inheritedSecrets,
             ProgramCluster cluster,
             Watchdog watchdog) {
         this.inheritedSecrets = inheritedSecrets;
@@ -51,13 +50,12 @@ final class Program implements AutoCloseable {
         Watchdog watchdog = Launcher.hasSessions(environment)
                 ? Watchdog.ofWorker(Path.of(System.getProperty("java.io.tmpdir"), SOCKETS))
                 : Watchdog.none();
-        return new Program(command, secrets, ErrorTail.secretsIn(environment.variables()), cluster, watchdog);
+        return new Program(command, secrets, EnvironmentSecrets.in(environment.variables()), cluster, watchdog);
     }
 
     /** Returns the secrets in the variables of a run. */
-    Collection<String> secrets() {
-        return Stream.concat(secrets.get().values().stream(), inheritedSecrets.stream())
-                .toList();
+    EnvironmentSecrets secrets() {
+        return inheritedSecrets.and(secrets.get().values());
     }
 
     /** Opens the socket for one run. */

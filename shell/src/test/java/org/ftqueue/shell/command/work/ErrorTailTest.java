@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.ftqueue.internal.worker.EnvironmentSecrets;
 import org.junit.jupiter.api.Test;
 
 /** What is stored of a program's standard error. */
@@ -13,7 +14,8 @@ class ErrorTailTest {
     private static final String KEY =
             "-----BEGIN PRIVATE KEY-----\n" + ("Q".repeat(64) + "\n").repeat(48) + "-----END PRIVATE KEY-----\n";
 
-    private final ErrorTail tail = new ErrorTail(new WholeLines(shown -> {}), List.of("sesame", "", KEY));
+    private final ErrorTail tail = new ErrorTail(
+            new WholeLines(shown -> {}), EnvironmentSecrets.in(Map.of()).and(List.of("sesame", "", KEY)));
 
     private void print(String text) throws ProgramFailure {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -43,31 +45,6 @@ class ErrorTailTest {
         print("+ login ses");
         print("ame\n");
         assertThat(tail.text()).isEqualTo("+ login [secret]");
-    }
-
-    @Test
-    void thePasswordsOfUrlsAreLeftOut() throws ProgramFailure {
-        print(
-                "+ psql postgres://shop@eu:p@ss:1@db:5432/shop redis://:x@cache jdbc:mysql://db/shop?user=a&Password=pw&ssl=1\n");
-        print("see http://host:8080/to/a@b.org and ssh://git@host:22");
-        assertThat(tail.text()).isEqualTo("""
-                + psql postgres://shop@eu:[secret]@db:5432/shop redis://:[secret]@cache jdbc:mysql://db/shop?user=a&Password=[secret]&ssl=1
-                see http://host:8080/to/a@b.org and ssh://git@host:22""");
-    }
-
-    @Test
-    void variablesHoldSecretsByTheirNamesOrInUrls() {
-        assertThat(ErrorTail.secretsIn(Map.of(
-                        "PGPASSWORD", "secret-1",
-                        "stripe_api_key", "secret-2",
-                        "MYSQL_PWD", "secret-3",
-                        "CLOUD_CREDENTIALS", "{\nsecret-4\n}",
-                        "DATABASE_URL", "postgres://shop:secret-5@db/shop",
-                        "PWD", "/srv/shop",
-                        "KEYBOARD", "german",
-                        "PASSWORD_FILE", "/run/password",
-                        "MAX_TOKENS", "4096")))
-                .containsExactlyInAnyOrder("secret-1", "secret-2", "secret-3", "secret-4", "secret-5");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package org.ftqueue.internal.wire.queue;
 
-import org.ftqueue.api.Lease;
-import org.ftqueue.internal.queue.ExpiredLeases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +13,12 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.GivenBack;
 import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.internal.wire.QueueFields;
@@ -160,7 +160,12 @@ public final class ItemCodec {
         }
 
         /** As {@link #writeTo}, for an item that may have checkpoints; the batch is null unless it is a member of one. */
-        public WireWriter writeWith(WireWriter out, int bodyBytes, @Nullable Label batch, ExpiredLeases expired, CheckpointField checkpoints) {
+        public WireWriter writeWith(
+                WireWriter out,
+                int bodyBytes,
+                @Nullable Label batch,
+                ExpiredLeases expired,
+                CheckpointField checkpoints) {
             writeFieldsTo(out);
             if (batch != null) {
                 Tags.putNonEmpty(out, BATCH, batch.utf8());

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue.command;
 
-import org.ftqueue.internal.queue.ExpiredLeases;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.internal.wire.queue.CheckpointField;
 import org.ftqueue.internal.wire.queue.ItemCodec;
@@ -72,7 +72,12 @@ public final class ItemReply {
     }
 
     private boolean add(
-            WireWriter head, QueueView queue, StoredItem item, ItemState state, ItemState shown, ExpiredLeases expired) {
+            WireWriter head,
+            QueueView queue,
+            StoredItem item,
+            ItemState state,
+            ItemState shown,
+            ExpiredLeases expired) {
         Body visible = item.body().after(item.extras().largeBytes());
         ItemCodec.Head fields = headOf(queue, item, state, shown);
         int sent = Math.min(fields.length(), bodyBytes);

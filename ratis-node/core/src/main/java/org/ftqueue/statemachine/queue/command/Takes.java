@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
-import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
@@ -151,10 +150,11 @@ public final class Takes {
                 break;
             }
             // Each item is counted with a holder of its own, as it has after a snapshot.
-            StoredItem leased = answer.marked(failures.withoutWorker(first).leasedUntil(
-                    untilNanos,
-                    storedMillis,
-                    taken == 0 || holder.length == 0 ? holder : Arrays.copyOf(holder, holder.length)));
+            StoredItem leased = answer.marked(failures.withoutWorker(first)
+                    .leasedUntil(
+                            untilNanos,
+                            storedMillis,
+                            taken == 0 || holder.length == 0 ? holder : Arrays.copyOf(holder, holder.length)));
             if (first.extras().expires() && queues.follows(LevelRule.TTL_SURVIVES_UNCOUNTED_DELIVERY)) {
                 leased = leased.with(leased.extras().suspendedUntil(first.expiresAtNanos()));
             }

@@ -2,7 +2,6 @@ package org.ftqueue.shell.command.labs.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -164,8 +163,7 @@ class ReportPageTest {
 
     @Test
     void outputStaysText() {
-        PrintStream out = RecordedShell.output(
-                recorder, new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
+        PrintStream out = RecordedShell.output(recorder);
         out.writeBytes(new byte[] {'b', 'a', 'd', (byte) 0xff, (byte) 0xc3, '\n'});
 
         String page = pageWith("</script></style></li><img src=x onerror=\"a()\">&amp;\u001b[31m\u0000\r\u202e");

@@ -1,0 +1,94 @@
+package org.ftqueue.internal.worker;
+
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ftqueue.tls.AccessKey;
+
+/**
+ * Removes the secrets of a process's environment from a text that others will read, and also any access key and any password of a URL.
+ * Python's {@code _secrets.py} is the same, and {@code secrets.txt} has the cases of both. Immutable.
+ */
+public final class EnvironmentSecrets {
+    /** Stands in place of a secret in a stored failure. */
+    public static final String HIDDEN = "[secret]";
+
+    private static final Pattern ACCESS_KEY = Pattern.compile(AccessKey.PREFIX + "[0-9a-f_]+");
+
+    /** The password before the host of a URL, or among its parameters. */
+    private static final List<Pattern> URL_PASSWORDS = List.of(
+            Pattern.compile("://[^\\s/:\"]*+:([^\\s/\"]+)@"), Pattern.compile("(?i)[?&;]password=([^\\s&;\"']+)"));
+
+    private static final Pattern SECRET_NAME =
+            Pattern.compile("(?i)SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|(KEY|_PASS|_PWD)$");
+
+    /** The value says where a secret is. */
+    private static final Pattern PATH_NAME = Pattern.compile("(?i)_(FILE|PATH|DIR|DIRECTORY)$");
+
+    /** Shorter values, such as 1 or false, also occur in ordinary text. */
+    private static final int SHORTEST_SECRET = 6;
+
+    /** Each line is a secret of its own, since a program may join or indent the lines. */
+    private final List<String> lines;
+
+    private EnvironmentSecrets(Stream<String> secrets) {
+        this.lines = secrets.flatMap(String::lines)
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+
+    /** Finds the variables that are named like secrets, and the passwords of the URLs in all variables. */
+    public static EnvironmentSecrets in(Map<String, String> variables) {
+        return new EnvironmentSecrets(variables.entrySet().stream()
+                .flatMap(variable -> Stream.concat(
+                        isNamedLikeASecret(variable.getKey())
+                                ? variable.getValue().lines()
+                                : Stream.empty(),
+                        urlPasswords(variable.getValue()).map(url -> url.group(1))))
+                .filter(secret -> secret.strip().length() >= SHORTEST_SECRET));
+    }
+
+    /** Returns these secrets and further ones, which may have any length. */
+    public EnvironmentSecrets and(Collection<String> more) {
+        return new EnvironmentSecrets(Stream.concat(lines.stream(), more.stream()));
+    }
+
+    private static boolean isNamedLikeASecret(String name) {
+        return SECRET_NAME.matcher(name).find() && !PATH_NAME.matcher(name).find();
+    }
+
+    private static Stream<MatchResult> urlPasswords(String text) {
+        return URL_PASSWORDS.stream().flatMap(url -> url.matcher(text).results());
+    }
+
+    /** Returns the text with the placeholder for each secret. A second call changes nothing. */
+    public String hide(String text, String placeholder) {
+        return hide(text, 0, text.length(), placeholder);
+    }
+
+    /** The same for the characters from {@code from} to before {@code end}. It also hides a secret of which only a part is among them. */
+    public String hide(String all, int from, int end, String placeholder) {
+        BitSet secret = new BitSet();
+        ACCESS_KEY.matcher(all).results().forEach(key -> secret.set(key.start(), key.end()));
+        urlPasswords(all).forEach(url -> secret.set(url.start(1), url.end(1)));
+        for (String part : Stream.concat(lines.stream(), Stream.of(placeholder)).toList()) {
+            for (int at = all.indexOf(part); at >= 0; at = all.indexOf(part, at + 1)) {
+                secret.set(at, at + part.length());
+            }
+        }
+        StringBuilder text = new StringBuilder();
+        for (int i = from; i < end; i++) {
+            if (!secret.get(i)) {
+                text.append(all.charAt(i));
+            } else if (i == from || !secret.get(i - 1)) {
+                text.append(placeholder);
+            }
+        }
+        return text.toString();
+    }
+}
