@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.ftqueue.internal.worker.EnvironmentSecrets;
 import org.ftqueue.text.FailureCause;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +21,7 @@ class LibraryErrorsTest {
         }
         int output = text.indexOf(": ") + 2;
         byte[] bytes = text.substring(output).getBytes(StandardCharsets.UTF_8);
-        ErrorTail tail = new ErrorTail(new WholeLines(shown -> {}), List.of());
+        ErrorTail tail = new ErrorTail(new WholeLines(shown -> {}), EnvironmentSecrets.in(Map.of()));
         tail.add(bytes, bytes.length);
         return FailureCause.of(text.substring(0, output) + tail.text());
     }
