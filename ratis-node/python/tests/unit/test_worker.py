@@ -1,6 +1,7 @@
 """Which requests a worker sends, and when."""
 
 import asyncio
+import os
 import random
 import struct
 import threading
@@ -12,7 +13,7 @@ from unittest import mock
 import ftqueue
 from ftqueue import OutcomeUnknownError, Reason, WorkerFaultError, commands, worker
 from ftqueue._connection import _dispatcher, _engine
-from ftqueue._wire import _replies
+from ftqueue._wire import _crc32c, _replies
 from ftqueue._wire._codec import sized
 from ftqueue._worker._insisting import insist
 from ftqueue._worker._work_options import Application
@@ -191,6 +192,18 @@ class WorkerTest(WithEndlessQueue):
         client = self.connect(self.fake.nodes[0])
         client.work("q", handler, count=3)
         self.assertEqual([_replies.LEASE.unpack_from(each, 1)[1] for each in self.executed(ACK) + self.executed(GIVE_BACK)], [2])
+
+    def test_a_lease_is_extended_while_a_huge_result_waits_for_the_checksum_of_another_thread(self):
+        client = self.connect(self.fake.nodes[0])
+        with ThreadPoolExecutor(1) as thread, mock.patch.object(_crc32c, "_computing", [os.getpid()]) as computing:
+            try:
+                working = thread.submit(client.work, "q", lambda item: item.push("out", bytes(300_000)), count=1, lease=1)
+                eventually(lambda: len(self.executed(EXTEND)) >= 3)
+                self.assertEqual(self.executed(ACK), [])
+            finally:
+                computing.pop()
+            working.result(LIMIT)
+        self.assertEqual(len(self.executed(ACK)), 1)
 
     def test_it_does_not_ask_a_restored_cluster_under_an_id_of_the_former_one(self):
         engine, ids = mock.Mock(**{"dispatcher.closed": False, "dispatcher.replacements": 0}), []

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from itertools import count
 from uuid import UUID
 
-from .._wire import _codec, _details
+from .._wire import _codec, _crc32c, _details
 from ..commands import Command
 from ..errors import FtqError, Reason
 from ._overload import DrainRate
@@ -142,7 +142,7 @@ class Dispatcher:
             for each in unsent:
                 self._send(each)
             lazy = False
-            while request := session.next_to_send(self.replacements):
+            while self._may_send_next() and (request := session.next_to_send(self.replacements)):
                 self._send(request)
                 lazy |= request.lazy
             if lazy and self._unsent_reads:
@@ -153,6 +153,11 @@ class Dispatcher:
             self._ticking = True
             self._loop.call_later(_TICK_SECONDS, self._tick)
             self._route.open()
+
+    def _may_send_next(self) -> bool:
+        """Otherwise the next tick tries again, and this thread can extend leases meanwhile."""
+        unsent = self._session.unsent
+        return bool(unsent) and not _crc32c.would_compete(len(unsent[0].command.encoded))
 
     def await_item(self, queue: bytes, after_index: int, ticket: int, wake: Callable[[int], None]) -> int:
         """Has `wake` called with a ticket when the queue may have an item or the link is lost. Returns an id, or 0."""
@@ -295,7 +300,7 @@ class Dispatcher:
             self._route.send(_codec.ask_status(correlation))
             return
         if len(encoded) >= BULK_BYTES:
-            # Its checksum takes milliseconds, and far longer while other threads compute theirs. Earlier requests leave first.
+            # Its checksum takes milliseconds, so earlier requests leave first.
             self._route.flush()
         acknowledged = request.acknowledged if request in self._unnumbered else self._session.acknowledged
         lazy, machine = request.lazy, request.command._machine

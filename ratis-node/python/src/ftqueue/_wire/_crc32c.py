@@ -1,5 +1,6 @@
 """CRC32C (RFC 3720): that of the package crc32c or google-crc32c if one is installed, otherwise in Python."""
 
+import os
 from collections.abc import Callable
 from contextlib import suppress
 from importlib import import_module
@@ -28,6 +29,13 @@ def _parity_masks() -> list[int]:
 
 
 _MASKS = _parity_masks()
+#: The process for each huge checksum that a thread is computing. A forked child ignores those of its parent.
+_computing: list[int] = []
+
+
+def would_compete(length: int) -> bool:
+    """Tells whether a huge checksum would share the interpreter with another. Many at once stop all threads until the last ends."""
+    return length >= _HUGE and os.getpid() in _computing
 
 
 def in_python(data: bytes) -> int:
@@ -38,8 +46,12 @@ def in_python(data: bytes) -> int:
             crc = _TABLE[crc & 0xFF ^ byte] ^ crc >> 8
         return crc ^ 0xFFFFFFFF
     if length >= _HUGE:
-        rest = _fold_blocks(data, crc)
-        message = int.from_bytes(_fold(int.from_bytes(rest, "little"), len(rest)), "big")
+        _computing.append(os.getpid())
+        try:
+            rest = _fold_blocks(data, crc)
+            message = int.from_bytes(_fold(int.from_bytes(rest, "little"), len(rest)), "big")
+        finally:
+            _computing.remove(os.getpid())
     elif length > _LONG:
         message = int.from_bytes(_fold(int.from_bytes(data, "little") ^ crc, length), "big")
     else:
