@@ -34,7 +34,7 @@ _computing: list[int] = []
 
 
 def would_compete(length: int) -> bool:
-    """Tells whether a huge checksum would share the interpreter with another. Many at once stop all threads until the last ends."""
+    """Tells whether a huge checksum would share the interpreter with another. Many at once stop their threads for long."""
     return length >= _HUGE and os.getpid() in _computing
 
 

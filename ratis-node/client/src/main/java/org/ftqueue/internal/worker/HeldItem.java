@@ -319,6 +319,7 @@ final class HeldItem {
 
     /** Stops keeping the lease of an item that has not started. The caller gives it back. */
     void drop() {
+        handled = true;
         state = State.ENDED;
         extension.cancel();
     }
