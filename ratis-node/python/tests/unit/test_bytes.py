@@ -140,6 +140,8 @@ class GoldenTest(unittest.TestCase):
         self.assertEqual(commands.take(1).decode(golden("reply-taken")), [taken])
         grouped = Item(b"42", LEASE, "3-1042", "jobs", 1, {}, None, None, "ann")
         self.assertEqual(commands.take(1).decode(golden("reply-taken-group")), [grouped])
+        (suspect,) = commands.take(1).decode(golden("reply-taken-expired"))
+        self.assertEqual((suspect, suspect._expired_leases, suspect._is_last_attempt), (grouped, 2, True))
         transaction = commands.transaction([commands.ack(LEASE), commands.push(1, "42")])
         self.assertEqual(transaction.decode(golden("reply-transaction")), [None, Pushed(True, 1)])
 
@@ -207,7 +209,7 @@ class FrameTest(unittest.TestCase):
             return crc ^ 0xFFFFFFFF
 
         self.assertEqual(_crc32c.in_python(b"123456789"), 0xE3069283)
-        for length in (0, 1, 2, 3, 4, 7, 47, 48, 49, 511, 512, 513, 835, 836, 837, 1672, 1673, 5000, 40_001):
+        for length in (0, 1, 2, 3, 4, 7, 47, 48, 49, 511, 512, 513, 835, 836, 837, 1672, 1673, 5000, 40_001, 262_151):
             for data in (random.Random(length).randbytes(length), bytes(length), b"\xff" * length):
                 self.assertEqual(_crc32c.in_python(data), bit_by_bit(data), length)
 

@@ -1,17 +1,20 @@
-"""The cases of `run-rules.txt`, which Java's worker follows too."""
+"""The cases of `run-rules.txt` and `secrets.txt`, which Java's worker follows too."""
 
+import os
 import unittest
 from pathlib import Path
+from unittest import mock
 
-from ftqueue import Lease, Reason, RejectedError, commands
+from ftqueue import Lease, PermanentFailureError, Reason, RejectedError, commands
+from ftqueue._connection._failures import describe, portable
 from ftqueue._worker import _causes
-from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, alone_millis, decide
+from ftqueue._worker._rules import Cause, Deliveries, Phase, Wait, decide, limit_millis, most_jobs
 
-CASES = Path(__file__).parents[3] / "client/src/test/resources/run-rules.txt"
+CASES = Path(__file__).parents[3] / "client/src/test/resources"
 
 
-def rows(columns):
-    lines = [line.split("|") for line in CASES.read_text().splitlines() if not line.startswith("#")]
+def rows(columns, table="run-rules.txt"):
+    lines = [line.split("|") for line in (CASES / table).read_text().splitlines() if not line.startswith("#")]
     return [[cell.strip() for cell in line] for line in lines if len(line) == columns]
 
 
@@ -28,10 +31,18 @@ class RulesTest(unittest.TestCase):
             state = {name: int(value or 1) for name, _, value in (word.partition("=") for word in words.split())}
             self.assertEqual(decision(cause, worker, **state), expected, (cause, worker, words))
 
-    def test_crashes_give_the_time_alone(self):
-        self.assertTrue(rows(2))
-        for crashes, millis in rows(2):
-            self.assertEqual(alone_millis(int(crashes)), int(millis), crashes)
+    def test_expired_leases_limit_the_jobs_of_the_process(self):
+        self.assertTrue(rows(5))
+        for slots, expired, last, *expected in rows(5):
+            most = most_jobs(int(slots), int(expired), last == "yes")
+            self.assertEqual([str(most), str(limit_millis(int(expired))) if most else ""], expected, (slots, expired, last))
+
+    def test_a_failure_has_no_secret_also_after_it_has_left_its_process(self):
+        self.assertTrue(rows(3, "secrets.txt"))
+        for variable, text, stored in rows(3, "secrets.txt"):
+            with mock.patch.dict(os.environ, [variable.replace("\\n", "\n").split("=", 1)], clear=True):
+                raised = PermanentFailureError(text)
+                self.assertEqual((describe(raised), describe(portable(raised))), (stored, stored), variable)
 
     def test_each_refusal_gets_its_cause(self):
         self.assertTrue(rows(3))

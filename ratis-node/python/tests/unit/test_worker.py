@@ -1,6 +1,7 @@
 """Which requests a worker sends, and when."""
 
 import asyncio
+import os
 import random
 import struct
 import threading
@@ -12,7 +13,7 @@ from unittest import mock
 import ftqueue
 from ftqueue import OutcomeUnknownError, Reason, WorkerFaultError, commands, worker
 from ftqueue._connection import _dispatcher, _engine
-from ftqueue._wire import _replies
+from ftqueue._wire import _crc32c, _replies
 from ftqueue._wire._codec import sized
 from ftqueue._worker._insisting import insist
 from ftqueue._worker._work_options import Application
@@ -192,16 +193,32 @@ class WorkerTest(WithEndlessQueue):
         client.work("q", handler, count=3)
         self.assertEqual([_replies.LEASE.unpack_from(each, 1)[1] for each in self.executed(ACK) + self.executed(GIVE_BACK)], [2])
 
+    def test_a_lease_is_extended_while_a_huge_result_waits_for_the_checksum_of_another_thread(self):
+        client = self.connect(self.fake.nodes[0])
+        with ThreadPoolExecutor(1) as thread, mock.patch.object(_crc32c, "_computing", [os.getpid()]) as computing:
+            try:
+                working = thread.submit(client.work, "q", lambda item: item.push("out", bytes(300_000)), count=1, lease=1)
+                eventually(lambda: len(self.executed(EXTEND)) >= 3)
+                self.assertEqual(self.executed(ACK), [])
+            finally:
+                computing.pop()
+            working.result(LIMIT)
+        self.assertEqual(len(self.executed(ACK)), 1)
+
     def test_it_does_not_ask_a_restored_cluster_under_an_id_of_the_former_one(self):
         engine, ids = mock.Mock(**{"dispatcher.closed": False, "dispatcher.replacements": 0}), []
 
-        async def execute(command, request_id, lease_from, lazy):
-            ids.append(request_id)
-            engine.dispatcher.replacements += len(ids) == 2
-            if len(ids) < 3:
+        async def execute(command, lease_from, lazy):
+            ids.append(None)
+            if len(ids) == 1:
                 raise OutcomeUnknownError("late", "5-0.2", command, None)
 
-        engine.execute = execute
+        def ask(request):
+            ids.append(request.id)
+            engine.dispatcher.replacements += 1
+            request.end_unknown("late")
+
+        engine.execute, engine.heartbeats.ask, engine.loop.create_future = execute, ask, asyncio.Future
         asyncio.run(insist(engine, commands.pop("q")))
         self.assertEqual(ids, [None, "5-0.2", None])
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from itertools import count
 from uuid import UUID
 
-from .._wire import _codec, _details
+from .._wire import _codec, _crc32c, _details
 from ..commands import Command
 from ..errors import FtqError, Reason
 from ._overload import DrainRate
@@ -17,6 +17,9 @@ from ._route import Route
 from ._session import Callback, Refusal, Request, Session
 from ._settings import Settings
 from ._unread import UnreadFailures
+
+#: A node lets no smaller request wait for a turn.
+BULK_BYTES = 32 << 10
 
 _TICK_SECONDS = 0.05
 _RETRY_SECONDS = 0.01
@@ -139,7 +142,7 @@ class Dispatcher:
             for each in unsent:
                 self._send(each)
             lazy = False
-            while request := session.next_to_send(self.replacements):
+            while self._may_send_next() and (request := session.next_to_send(self.replacements)):
                 self._send(request)
                 lazy |= request.lazy
             if lazy and self._unsent_reads:
@@ -150,6 +153,11 @@ class Dispatcher:
             self._ticking = True
             self._loop.call_later(_TICK_SECONDS, self._tick)
             self._route.open()
+
+    def _may_send_next(self) -> bool:
+        """Otherwise the next tick tries again, and this thread can extend leases meanwhile."""
+        unsent = self._session.unsent
+        return bool(unsent) and not _crc32c.would_compete(len(unsent[0].command.encoded))
 
     def await_item(self, queue: bytes, after_index: int, ticket: int, wake: Callable[[int], None]) -> int:
         """Has `wake` called with a ticket when the queue may have an item or the link is lost. Returns an id, or 0."""
@@ -189,6 +197,14 @@ class Dispatcher:
         # A request whose time is up can still be in the socket.
         ahead = {*session.outstanding, *session.unsent, *self._held_back, *self._unnumbered, *self._in_flight.values()}
         return sum(len(each.command.encoded) for each in ahead) >= size
+
+    def is_sending(self, request_id: str) -> bool:
+        """Tells whether an attempt of this request may still reach the cluster, although its caller has stopped waiting."""
+        return any(each.id == request_id for each in (*self._session.outstanding, *self._in_flight.values()))
+
+    def connect(self) -> None:
+        """Begins to connect, although no request waits."""
+        self._route.open()
 
     def whereabouts(self) -> tuple[list[str], UUID | None]:
         """Returns the known addresses, the connected one first, and the id of their cluster."""
@@ -283,6 +299,9 @@ class Dispatcher:
         if request.kind == _codec.STATUS:
             self._route.send(_codec.ask_status(correlation))
             return
+        if len(encoded) >= BULK_BYTES:
+            # Its checksum takes milliseconds, so earlier requests leave first.
+            self._route.flush()
         acknowledged = request.acknowledged if request in self._unnumbered else self._session.acknowledged
         lazy, machine = request.lazy, request.command._machine
         self._route.send(

@@ -24,6 +24,7 @@ import org.ftqueue.client.JobInterruptedError;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.internal.connection.ClientLog;
 import org.ftqueue.internal.connection.Requests;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.PushedCall;
 import org.ftqueue.internal.queue.SentReport;
 import org.ftqueue.internal.wire.queue.QueueOps;
@@ -42,6 +43,7 @@ public final class JobRun {
     private static final ThreadLocal<Part> WRITING = new ThreadLocal<>();
 
     private final WorkItem item;
+    private final ExpiredLeases expired;
     private final JobStates states;
     private final PendingOutput output = new PendingOutput();
     private final JobSteps steps;
@@ -75,11 +77,16 @@ public final class JobRun {
         }
     }
 
-    public JobRun(WorkItem item, Requests client, Checkpoints delivered) {
+    public JobRun(WorkItem item, Requests client, Checkpoints delivered, ExpiredLeases expired) {
         this.item = item;
+        this.expired = expired;
         this.states = new JobStates(client);
         this.steps = new JobSteps(item, output, delivered);
         this.calls = new JobCalls(item, client);
+    }
+
+    ExpiredLeases expiredLeases() {
+        return expired;
     }
 
     /** Returns the run that has this item. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ftqueue.api.Outcome;
@@ -248,8 +249,7 @@ public final class WorkLoop {
             return;
         }
         if (loneRuns.stopsTakes() && (disconnected || !taking && exchanging == 0 && late == 0)) {
-            loneRuns.reportIfIdle(
-                    suspect -> held.stream().allMatch(each -> each.equals(suspect) || stuck.contains(each)));
+            loneRuns.report(running - stuck.size(), held.size() - stuck.size());
         }
         if (left == 0) {
             if (faults.suspects() > 0 && isIdle()) {
@@ -321,7 +321,7 @@ public final class WorkLoop {
         holds.askedFor();
         emptiedAt = Optional.empty();
         if (outcome instanceof Outcome.Applied applied) {
-            begin(take, applied.reply(), applied.position());
+            begin(take, applied.reply(), applied.position(), wait.attemptNanos());
             takeAgain();
             return;
         }
@@ -368,7 +368,7 @@ public final class WorkLoop {
         }
     }
 
-    private void begin(QueueCommand.TakeItems take, byte[] reply, Position at) {
+    private void begin(QueueCommand.TakeItems take, byte[] reply, Position at, long sentNanos) {
         List<WorkItem> items = requests.items(reply);
         emptiedAt = items.size() < take.take().count() ? Optional.of(at) : Optional.empty();
         if (left == 0) {
@@ -376,34 +376,48 @@ public final class WorkLoop {
             return;
         }
         takes++;
-        Optional<WorkItem> suspect = loneRuns.suspectAmong(items);
-        if (suspect.isPresent()) {
-            beginAlone(suspect.get(), items);
+        long ageMillis = TimeUnit.NANOSECONDS.toMillis(client.dispatcher().nowNanos() - sentNanos);
+        List<WorkItem> suspects = loneRuns.suspectsAmong(items, running);
+        if (!suspects.isEmpty()) {
+            beginSuspects(suspects, items, ageMillis);
             return;
         }
         for (WorkItem each : items) {
-            hold(new HeldItem(this, thread, each, takes)).start(handlers);
+            hold(new HeldItem(this, thread, each, takes), ageMillis).start(handlers);
         }
     }
 
-    /** Gives back the other items of the take, and also the suspect if another one has the turn. */
-    private void beginAlone(WorkItem suspect, List<WorkItem> items) {
-        HeldItem item = new HeldItem(this, thread, suspect, takes);
-        boolean hasTurn = loneRuns.beginTurn(item);
+    /** Gives back the other items of the take, and also the suspects if others have the turn. */
+    private void beginSuspects(List<WorkItem> suspects, List<WorkItem> items, long ageMillis) {
+        List<HeldItem> turn = suspects.stream()
+                .map(each -> new HeldItem(this, thread, each, takes))
+                .toList();
+        Set<WorkItem> kept = loneRuns.beginTurn(turn) ? Set.copyOf(suspects) : Set.of();
         emptiedAt = Optional.empty();
         endAfter(requests.returnUntouched(
-                items.stream().filter(each -> !hasTurn || !each.equals(suspect)).toList()));
-        if (hasTurn) {
-            hold(item);
+                items.stream().filter(each -> !kept.contains(each)).toList()));
+        if (!kept.isEmpty()) {
+            turn.forEach(each -> hold(each, ageMillis));
             loneRuns.decide();
         }
     }
 
-    private HeldItem hold(HeldItem item) {
+    /** Gives back held items that have not started, as if they had never been taken. */
+    void returnUnstarted(List<HeldItem> items) {
+        for (HeldItem item : items) {
+            item.drop();
+            held.remove(item);
+        }
+        left += items.size();
+        running -= items.size();
+        endAfter(requests.returnUntouched(items.stream().map(HeldItem::item).toList()));
+    }
+
+    private HeldItem hold(HeldItem item, long ageMillis) {
         left--;
         running++;
         held.add(item);
-        item.keepLease();
+        item.keepLease(ageMillis);
         return item;
     }
 
@@ -503,7 +517,7 @@ public final class WorkLoop {
     /** The handler runs long after its timeout. While the worker has other slots and work, a late result counts. */
     void stuck(HeldItem item) {
         stuck.add(item);
-        loneRuns.endTurn(item);
+        loneRuns.endLimit(item);
         thread.execute(this::slotsChanged);
         int count = stuck.size();
         events.execute(() -> LoggedWork.stuck(item.item(), count, options.parallel()));
@@ -556,6 +570,7 @@ public final class WorkLoop {
         QueueCommand.TakeItems take = requests.take(1, open);
         List<QueueCommand> both =
                 Stream.concat(operations.stream(), Stream.of(take)).toList();
+        long sentNanos = client.dispatcher().nowNanos();
         requests.send(new Transaction(both), cluster)
                 .thenAccept(outcome -> {
                     if (outcome instanceof Outcome.Applied applied) {
@@ -564,7 +579,7 @@ public final class WorkLoop {
                         Outcome own = acknowledgement instanceof Transaction
                                 ? outcome
                                 : new Outcome.Applied(applied.position(), replies.get(0));
-                        begin(take, taken, applied.position());
+                        begin(take, taken, applied.position(), sentNanos);
                         exchanged.accept(own);
                     } else {
                         // It may be the take that was refused.
@@ -582,7 +597,7 @@ public final class WorkLoop {
     /** The handler has ended, so another one can begin. */
     void handled(HeldItem item, boolean told) {
         running--;
-        loneRuns.endTurn(item);
+        loneRuns.endLimit(item);
         stuck.remove(item);
         if (told) {
             held.remove(item);
@@ -592,6 +607,7 @@ public final class WorkLoop {
 
     /** It is known what became of an item whose handler has ended. */
     void settled(HeldItem item) {
+        loneRuns.endLimit(item);
         held.remove(item);
         waiting.remove(item.item());
         next();

@@ -52,6 +52,7 @@ import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.internal.cluster.Membership;
 import org.ftqueue.internal.cluster.NodeLevels;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.GivenBack;
 import org.ftqueue.internal.queue.OutboxReport;
 import org.ftqueue.internal.queue.TakenItem;
@@ -397,7 +398,11 @@ public class GoldenQueueTest {
                 Optional.empty(),
                 Checkpoints.NONE,
                 false);
-        assertGolden("reply-taken", List.of(new TakenItem(LEASE, leased)), ItemReplies::taken, ItemCodec::decodeTaken);
+        assertGolden(
+                "reply-taken",
+                List.of(new TakenItem(LEASE, leased, ExpiredLeases.NONE)),
+                ItemReplies::taken,
+                ItemCodec::decodeTaken);
 
         QueuedItem.Failure failure = new QueuedItem.Failure("boom", Optional.of(TIME.plusSeconds(2)), ann, JOBS, 20);
         QueuedItem dead = new QueuedItem(
@@ -468,7 +473,12 @@ public class GoldenQueueTest {
                 false);
         assertGolden(
                 "reply-taken-group",
-                List.of(new TakenItem(LEASE, grouped)),
+                List.of(new TakenItem(LEASE, grouped, ExpiredLeases.NONE)),
+                ItemReplies::taken,
+                ItemCodec::decodeTaken);
+        assertGolden(
+                "reply-taken-expired",
+                List.of(new TakenItem(LEASE, grouped, new ExpiredLeases(2, true))),
                 ItemReplies::taken,
                 ItemCodec::decodeTaken);
 

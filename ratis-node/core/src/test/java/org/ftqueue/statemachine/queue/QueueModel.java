@@ -63,6 +63,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Seen;
 import org.ftqueue.internal.cluster.Level;
+import org.ftqueue.internal.queue.ExpiredLeases;
 import org.ftqueue.internal.queue.GivenBack;
 import org.ftqueue.internal.queue.TakenItem;
 import org.ftqueue.internal.wire.ItemReplies;
@@ -544,6 +545,7 @@ public final class QueueModel {
     }
 
     TakenItem lease(ModelQueue queue, ModelItem item, String worker, long leaseMillis) {
+        state.countLapse(item);
         item.delivery++;
         item.unique = item.unique.filter(key -> item.untilDone);
         item.countedDeliveries++;
@@ -553,7 +555,10 @@ public final class QueueModel {
         item.undeliveredExpiresNanos = state.level.isAtLeast(Level.FOURTH) ? item.expiresNanos : NEVER;
         item.expiresNanos = NEVER;
         QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
-        return new TakenItem(new Lease(queue.id, item.leaseNumber, item.delivery), record);
+        return new TakenItem(
+                new Lease(queue.id, item.leaseNumber, item.delivery),
+                record,
+                ExpiredLeases.of(Math.min(item.expiredLeases, 15), queue.isExhausted(item)));
     }
 
     private Optional<ModelItem> itemOf(Lease lease) {
@@ -583,6 +588,7 @@ public final class QueueModel {
             if (item.state != ItemState.LEASED && (queue.freeLeases() == 0 || queue.turns.isFull(item.group))) {
                 return Expected.refusal(Reason.LEASE_LOST);
             }
+            item.lapsed = false;
             item.state = ItemState.LEASED;
             item.dueNanos = state.after(extend.leaseMillis());
         } else if (settlement instanceof GiveBack back) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
-import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
@@ -37,10 +36,12 @@ import org.jspecify.annotations.Nullable;
 public final class Takes {
     private final QueueTable queues;
     private final DeliveryCursor cursor;
+    private final Failures failures;
 
     public Takes(QueueTable queues, DeliveryCursor cursor) {
         this.cursor = cursor;
         this.queues = queues;
+        this.failures = new Failures(queues);
     }
 
     public List<Handler<?>> handlers() {
@@ -149,10 +150,11 @@ public final class Takes {
                 break;
             }
             // Each item is counted with a holder of its own, as it has after a snapshot.
-            StoredItem leased = answer.marked(first.leasedUntil(
-                    untilNanos,
-                    storedMillis,
-                    taken == 0 || holder.length == 0 ? holder : Arrays.copyOf(holder, holder.length)));
+            StoredItem leased = answer.marked(failures.withoutWorker(first)
+                    .leasedUntil(
+                            untilNanos,
+                            storedMillis,
+                            taken == 0 || holder.length == 0 ? holder : Arrays.copyOf(holder, holder.length)));
             if (first.extras().expires() && queues.follows(LevelRule.TTL_SURVIVES_UNCOUNTED_DELIVERY)) {
                 leased = leased.with(leased.extras().suspendedUntil(first.expiresAtNanos()));
             }
@@ -236,7 +238,7 @@ public final class Takes {
         @Override
         public boolean add(QueueView queue, Lease lease, StoredItem item) {
             WireWriter head = QueueFields.lease(new WireWriter(128), lease);
-            boolean added = reply.add(head, queue, item, ItemState.LEASED, ItemState.LEASED);
+            boolean added = reply.addTaken(head, queue, item);
             queues.totals().countUnsent(added ? item.extras().largeBytes() : 0);
             return added;
         }
