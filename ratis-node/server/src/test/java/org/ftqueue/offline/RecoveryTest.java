@@ -1,8 +1,5 @@
 package org.ftqueue.offline;
 
-import org.ftqueue.ordering.raft.disk.RaftDirectory;
-import org.ftqueue.ordering.raft.disk.CommitsFile;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -37,7 +35,9 @@ import org.ftqueue.internal.wire.Golden;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.node.NodeStartException;
 import org.ftqueue.node.ThreeNodes;
+import org.ftqueue.ordering.raft.disk.CommitsFile;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.SegmentFile;
 import org.ftqueue.statemachine.Replica;
 import org.junit.jupiter.api.Test;

@@ -3,15 +3,15 @@ package org.ftqueue.internal.worker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
-import java.util.HexFormat;
-import java.util.regex.Matcher;
-import java.util.stream.Collectors;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.tls.AccessKey;
 
@@ -60,7 +60,8 @@ public final class EnvironmentSecrets {
                         isNamedLikeASecret(variable.getKey())
                                 ? variable.getValue().lines()
                                 : Stream.empty(),
-                        urlPasswords(variable.getValue()).flatMap(url -> Stream.of(url.group(1), decoded(url.group(1))))))
+                        urlPasswords(variable.getValue())
+                                .flatMap(url -> Stream.of(url.group(1), decoded(url.group(1))))))
                 .filter(secret -> secret.strip().length() >= SHORTEST_SECRET));
     }
 

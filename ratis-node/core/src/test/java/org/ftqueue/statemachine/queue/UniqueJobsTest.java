@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.internal.wire.queue.ScheduleOps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.api.PushOptions.NONE;
 import static org.ftqueue.statemachine.queue.PagedQueue.HOUR_MILLIS;
@@ -35,6 +34,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.internal.wire.queue.QueueReplies;
+import org.ftqueue.internal.wire.queue.ScheduleOps;
 import org.ftqueue.schedule.Planner;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.access.Permissions;
@@ -126,7 +126,10 @@ class UniqueJobsTest extends JobScenario {
                         "s", new Timetable.Every(1_000), Label.of("jobs"), Item.of("x"))
                 .uniqueUntilDone();
         queue.apply(new AddSchedule(schedule, false));
-        assertThat(read(ScheduleOps.LIST_SCHEDULES, new QueueCommand.Query.ListSchedules("")).schedules().get(0).definition())
+        assertThat(read(ScheduleOps.LIST_SCHEDULES, new QueueCommand.Query.ListSchedules(""))
+                        .schedules()
+                        .get(0)
+                        .definition())
                 .isEqualTo(schedule);
         push("of a client", schedule.options());
         take();

@@ -1,7 +1,5 @@
 package org.ftqueue.ordering.raft;
 
-import org.ftqueue.api.NodeId;
-import org.ftqueue.ordering.raft.disk.CommitsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -13,11 +11,13 @@ import java.util.UUID;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.internal.cluster.Member;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.disk.AppliedMark;
+import org.ftqueue.ordering.raft.disk.CommitsFile;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
 import org.ftqueue.ordering.raft.disk.ForgottenMark;
 import org.ftqueue.ordering.raft.disk.LogReader;
@@ -266,6 +266,8 @@ public record StoppedLog(
 
     /** Returns whether this node knows that a member had committed more than its log has now. Reads a file. */
     public boolean knowsLossOf(NodeId id, int incarnation, StoppedLog its) {
-        return CommitsFile.read(directory).getOrDefault(RaftPeers.id(id, incarnation).toString(), 0L) > Math.max(0, its.index);
+        return CommitsFile.read(directory)
+                        .getOrDefault(RaftPeers.id(id, incarnation).toString(), 0L)
+                > Math.max(0, its.index);
     }
 }

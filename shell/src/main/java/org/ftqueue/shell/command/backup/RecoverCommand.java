@@ -280,7 +280,9 @@ public final class RecoverCommand extends ShellCommand {
                 ? survivor.damage()
                         .map(damage ->
                                 survivor.id() + " cannot start, so it does not count for a majority: " + damage + ".")
-                        .or(() -> Optional.of(survivor.id() + " lacks entries that it had committed, so its vote counts only if all members run.")
+                        .or(() -> Optional.of(
+                                        survivor.id()
+                                                + " lacks entries that it had committed, so its vote counts only if all members run.")
                                 .filter(line -> recovery.isOlderCopy(survivor)))
                 : Optional.of(survivor.directory()
                         + " is not the directory of a current member, so it does not count for a majority.");

@@ -175,7 +175,9 @@ public final class ScheduleCodec {
                 schedule.timetable(),
                 schedule.queue(),
                 schedule.item(),
-                options.unique().map(untilDone ? options::uniqueUntilDone : options::uniqueBy).orElse(options));
+                options.unique()
+                        .map(untilDone ? options::uniqueUntilDone : options::uniqueBy)
+                        .orElse(options));
     }
 
     private static void putMark(WireWriter out, int tag, boolean set) {
