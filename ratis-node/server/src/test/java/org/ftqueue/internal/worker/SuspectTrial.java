@@ -86,6 +86,8 @@ final class SuspectTrial {
             await("crash " + crash, 10 * MINUTE, () -> runsOf(DEADLY).size() == awaited);
             if (crash > 2) {
                 int most = crash == 3 ? slots : 1;
+                // Finished jobs do not count among several, so their acknowledgements may still be in flight.
+                cluster.pass(most > 1 ? STEP_MILLIS : 0);
                 assertThat(queues.items())
                         .filteredOn(item -> item.state() == ItemState.LEASED)
                         .hasSizeLessThanOrEqualTo(most);
