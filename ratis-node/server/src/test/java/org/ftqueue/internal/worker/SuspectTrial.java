@@ -47,6 +47,8 @@ final class SuspectTrial {
                         SuspectTrial::theJobsOfOtherWorkersCount,
                         SuspectTrial::aBacklogOfSuspectsSharesTheProcess,
                         SuspectTrial::aJobThatDoesNotEndStarvesNobody,
+                        SuspectTrial::suspectsThatFitStartAfterAnotherHasWaitedInVain,
+                        SuspectTrial::suspectsThatNeverFitStartOneAtATime,
                         SuspectTrial::aCheckpointEndsTheTimeAlone,
                         SuspectTrial::aMinuteEndsTheTimeAlone,
                         SuspectTrial::aStopEndsTheWait,
@@ -145,10 +147,7 @@ final class SuspectTrial {
 
     private void theJobsOfOtherWorkersCount(SimulatedWorkers workers) {
         addSuspects(SUSPECT, 12);
-        queues.add("second", pages(60), PushOptions.NONE);
-        workers.start(1, process, settings("second"));
-        await("the long job", SECOND, () -> !running().isEmpty());
-        workers.start(0, process, settings("jobs"));
+        startBesideLongJobs(workers, 1);
         for (int started = 3; started <= 12; started += 3) {
             int awaited = started;
             await("the next suspects", SECOND, () -> runsOf(SUSPECT).size() >= awaited);
@@ -203,6 +202,36 @@ final class SuspectTrial {
         }
     }
 
+    /** The first suspect may run among 2 jobs, and the others among 4. */
+    private void suspectsThatFitStartAfterAnotherHasWaitedInVain(SimulatedWorkers workers) {
+        queues.add("jobs", DEADLY, PushOptions.NONE);
+        expireLeases(1);
+        addSuspects(SUSPECT, 4);
+        String first = queues.items().get(0).id().toString();
+        startBesideLongJobs(workers, 2);
+        await("the return", MINUTE, () -> history.hasLogged(first, "other jobs still run"));
+        await("the others", 5 * SECOND, () -> runsOf(SUSPECT).size() == 4);
+        assertThat(runsOf(DEADLY)).isEmpty();
+    }
+
+    private void suspectsThatNeverFitStartOneAtATime(SimulatedWorkers workers) {
+        addSuspects(SUSPECT, 8);
+        startBesideLongJobs(workers, 4);
+        await("all suspects", 7 * MINUTE, () -> {
+            assertThat(running()).filteredOn(SUSPECT::equals).hasSizeLessThan(2);
+            return runsOf(SUSPECT).size() == 8;
+        });
+    }
+
+    private void startBesideLongJobs(SimulatedWorkers workers, int count) {
+        for (int i = 0; i < count; i++) {
+            queues.add("second", pages(60), PushOptions.NONE);
+        }
+        workers.start(1, process, settings("second"));
+        await("the long jobs", SECOND, () -> running().size() == count);
+        workers.start(0, process, settings("jobs"));
+    }
+
     private void aCheckpointEndsTheTimeAlone(SimulatedWorkers workers) {
         assertOthersStartAfter(workers, pages(2), 8 * SECOND);
     }
@@ -251,10 +280,7 @@ final class SuspectTrial {
         queues.allowDeliveries(3);
         addSuspects(SUSPECT, suspects);
         QueuedItem first = queues.items().get(0);
-        queues.add("second", pages(60), PushOptions.NONE);
-        workers.start(1, process, settings("second"));
-        await("the long job", SECOND, () -> !running().isEmpty());
-        workers.start(0, process, settings("jobs"));
+        startBesideLongJobs(workers, 1);
         await("the wait", SECOND, () -> history.hasLogged(first.id().toString(), "runs alone"));
         return first;
     }
@@ -269,10 +295,13 @@ final class SuspectTrial {
         for (int i = 0; i < count; i++) {
             queues.add("jobs", script, PushOptions.NONE);
         }
-        for (int crash = 0; crash < 2; crash++) {
-            queues.apply(new QueueCommand.Take(List.of(UnreliableCluster.QUEUE), count, SECOND));
-            cluster.pass(3 * SECOND);
-        }
+        expireLeases(queues.items().size());
+        expireLeases(queues.items().size());
+    }
+
+    private void expireLeases(int count) {
+        queues.apply(new QueueCommand.Take(List.of(UnreliableCluster.QUEUE), count, SECOND));
+        cluster.pass(3 * SECOND);
     }
 
     private void cancel(QueuedItem job) {
