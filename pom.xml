@@ -467,6 +467,7 @@
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>
               <TZ>UTC</TZ>
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
             </environmentVariables>
             <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
@@ -493,6 +494,7 @@
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>
               <TZ>UTC</TZ>
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
             </environmentVariables>
             <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>

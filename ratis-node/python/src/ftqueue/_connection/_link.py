@@ -14,6 +14,7 @@ from typing import Any, cast
 
 from .._wire import _codec, _details
 from ..errors import Reason
+from . import _user
 from ._forks import ForkGuard
 from ._green import GreenSelector
 from ._settings import Settings, split_address
@@ -85,7 +86,10 @@ class Link(asyncio.BufferedProtocol):
         self.access_key = tls.current_key() if tls else ""
         if tls and (why := tls.objection(self._transport.get_extra_info("ssl_object").getpeercert(binary_form=True))):
             raise LinkError(f"{self.address}: {why}", Reason.ACCESS_DENIED)
-        self._transport.write(_codec.hello("ftqueue-python", self.access_key))
+        # The proof takes the place of the name, which nodes of every version accept. A reset connection has no peer.
+        peer = self._transport.get_extra_info("peername")
+        name = (peer and _user.proof(peer[0], peer[1])) or "ftqueue-python"
+        self._transport.write(_codec.hello(name, self.access_key))
         if error := await self._greeting:
             raise error
 

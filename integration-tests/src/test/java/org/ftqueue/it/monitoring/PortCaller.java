@@ -38,6 +38,7 @@ import org.ftqueue.harness.Waits;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.ftqueue.ordering.raft.rpc.Frames;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
 
@@ -92,7 +93,8 @@ record PortCaller(
         if (certified) {
             words.addAll(List.of("--certificate", pem.orElseThrow().toString()));
         }
-        UserEnvironment withKey = key.map(text -> user.with("FTQ_ACCESS_KEY", text)
+        UserEnvironment withKey = key.filter(any -> pem.isPresent())
+                .map(text -> user.with("FTQ_ACCESS_KEY", text)
                         .with("FTQ_AUTHORITY", pem.orElseThrow().toString()))
                 .orElse(user);
         FtqCommand.Ended ended = new InProcessFtq(withKey).run(words);
@@ -179,10 +181,16 @@ record PortCaller(
         }
     }
 
-    /** Returns whether the Raft port keeps the connection for so long. It says nothing to a caller that it admits. */
+    /** Returns whether the Raft port keeps the connection for so long. With TLS, it says nothing to a caller that it admits. */
     boolean staysAtRaftPort(int millis) throws IOException {
         try (Socket socket = connect("raft")) {
             socket.setSoTimeout(millis);
+            if (pem.isEmpty()) {
+                Frames frames = new Frames(socket);
+                String shown = key.orElse("");
+                send(socket, "\0\0\0" + (char) (1 + shown.length()) + (char) Frames.HELLO + shown);
+                return frames.read().kind() == Frames.HELLO;
+            }
             socket.getInputStream().skipNBytes(1);
             return false;
         } catch (SocketTimeoutException silent) {

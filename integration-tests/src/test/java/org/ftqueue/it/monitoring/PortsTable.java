@@ -96,7 +96,7 @@ final class PortsTable {
 
     private String port(String request, PortCaller caller) throws IOException {
         return switch (request) {
-            case "raft: connect; only members may" -> caller.staysAtRaftPort(Waits.MILLIS) ? "yes" : "no";
+            case "raft: connect as a member" -> caller.staysAtRaftPort(Waits.MILLIS) ? "yes" : "no";
             case "binary: count queues and items in the status" -> counted(caller.ftq("cluster status"));
             case "binary: push" -> each(queue -> caller.ftq("queue push " + queue + " x"));
             case "binary: list jobs" -> each(queue -> caller.ftq("queue items " + queue));

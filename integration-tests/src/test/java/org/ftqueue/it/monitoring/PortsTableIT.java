@@ -23,7 +23,9 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.edge.http.Audience;
+import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
@@ -73,7 +75,7 @@ class PortsTableIT {
         assertThat(table.ports()).containsExactlyInAnyOrder("raft", "binary", "grpc", "line", "sqs", "http");
         assertThat(table.callers())
                 .filteredOn(caller -> !ROLES.contains(caller))
-                .containsExactly("stranger", "another user", "removed node");
+                .containsExactly("stranger", "another user", "macOS", "macOS, secret", "removed node");
     }
 
     @Test
@@ -90,9 +92,69 @@ class PortsTableIT {
                 proxies.put(port.getKey(), other.at(port.getValue()));
             }
             PortCaller caller = PortCaller.of(user(), proxies, Optional.empty(), false, Optional.empty());
-
             assertThat(new PortsTable(owner, directory).wrongCells("another user", caller))
                     .isEmpty();
+        }
+    }
+
+    /** In this JVM, ftq always has the secret. Through a proxy, its proof is wrong. */
+    @Test
+    @NeedsRoot
+    @SuppressWarnings("try") // The switch is only closed.
+    void eachCallerOfANodeWithoutSocketTables() throws IOException {
+        try (NoSocketTables macOs = new NoSocketTables();
+                TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), ONE_NODE);
+                OtherUser other = new OtherUser()) {
+            InProcessFtq owner = new InProcessFtq(user().with(
+                            "FTQ_CONNECT",
+                            cluster.address(cluster.awaitLeader()).toString()));
+            createQueues(owner);
+            PortsTable table = new PortsTable(owner, Files.createDirectory(directory.resolve("backups")));
+            Map<String, Integer> ports = new HashMap<>(ports(cluster, N1));
+            PortCaller withSecret =
+                    plain(Map.copyOf(ports), Files.readString(UserSecret.file()).strip());
+            ports.put("binary", other.at(cluster.address(N1).port()));
+
+            assertThat(table.wrongCells(
+                            "macOS", PortCaller.of(user(), ports, Optional.empty(), false, Optional.empty())))
+                    .isEmpty();
+            assertThat(table.wrongCells(
+                            "macOS",
+                            plain(
+                                    ports,
+                                    UserSecret.of(new byte[UserSecret.RANDOM_BYTES])
+                                            .text())))
+                    .isEmpty();
+            assertThat(wrongCellsBesideWorkers(
+                            cluster, withSecret, () -> table.wrongCells("macOS, secret", withSecret)))
+                    .isEmpty();
+
+            PortCaller browser = plain(
+                    ports,
+                    Files.readString(cluster.dataOf(N1).resolve(ConsoleToken.FILE))
+                            .strip());
+            assertThat(browser.page("/console.json").orElseThrow()).contains(OWN);
+            assertThat(browser.page("/queues").orElseThrow()).contains(OWN);
+        }
+    }
+
+    private PortCaller plain(Map<String, Integer> ports, String secret) throws IOException {
+        return PortCaller.of(user(), ports, Optional.empty(), false, Optional.of(secret));
+    }
+
+    private interface Cells {
+        List<String> wrong() throws IOException;
+    }
+
+    private static List<String> wrongCellsBesideWorkers(TestCluster cluster, PortCaller seesAll, Cells cells)
+            throws IOException {
+        try (FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()));
+                Worker own = client.work(OWN + ".dead", item -> {});
+                Worker other = client.work(OTHER + ".dead", item -> {})) {
+            await().untilAsserted(() -> assertThat(seesAll.page("/workers").orElseThrow())
+                    .as("%s and %s wait", own, other)
+                    .contains(OWN, OTHER));
+            return cells.wrong();
         }
     }
 
@@ -226,15 +288,9 @@ class PortsTableIT {
         Map<String, Integer> ports = ports(cluster, N1);
         List<String> wrong = new ArrayList<>();
         PortCaller seesAll = invited(cluster, N1, "admin");
-        try (FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()));
-                Worker own = client.work(OWN + ".dead", item -> {});
-                Worker other = client.work(OTHER + ".dead", item -> {})) {
-            await().untilAsserted(() -> assertThat(seesAll.page("/workers").orElseThrow())
-                    .as("%s and %s wait", own, other)
-                    .contains(OWN, OTHER));
-            for (String role : ROLES) {
-                wrong.addAll(table.wrongCells(role, invited(cluster, N1, role)));
-            }
+        for (String role : ROLES) {
+            wrong.addAll(wrongCellsBesideWorkers(
+                    cluster, seesAll, () -> table.wrongCells(role, invited(cluster, N1, role))));
         }
         wrong.addAll(table.wrongCells("stranger", withKey(cluster, N1, Optional.empty())));
         wrong.addAll(table.wrongCells("stranger", withKey(cluster, N1, Optional.of(PortCaller.UNKNOWN_KEY.text()))));

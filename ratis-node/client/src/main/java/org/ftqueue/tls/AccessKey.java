@@ -84,7 +84,12 @@ public record AccessKey(String text) {
         return sha256(text);
     }
 
-    private static String sha256(String text) {
+    /**
+     * Returns the SHA-256 of a text, in hexadecimal.
+     *
+     * @hidden
+     */
+    public static String sha256(String text) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLParameters;
 import org.ftqueue.internal.env.ChannelBridge;
 import org.ftqueue.internal.env.TlsEngines;
 import org.ftqueue.internal.env.TlsFailure;
-import org.ftqueue.internal.env.UserRefusal;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Admission;
 import org.ftqueue.internal.tls.Caller;
 import org.ftqueue.tls.Tls;
@@ -162,7 +162,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
             }
             if (!caller.equals(Caller.ANONYMOUS)) {
                 // In the mode 'optional', a certificate counts whichever user presents it.
-                context.channel().attr(UserRefusal.KEY).set(null);
+                context.channel().attr(UserCheck.KEY).set(null);
             }
             known = !certified || !caller.equals(Caller.ANONYMOUS) || tls.isOptional();
             admitted(context, caller);

@@ -39,7 +39,7 @@ import org.ftqueue.internal.env.ChannelBridge;
 import org.ftqueue.internal.env.Connection;
 import org.ftqueue.internal.env.NameResolver;
 import org.ftqueue.internal.env.Sockets;
-import org.ftqueue.internal.env.UserRefusal;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Caller;
 import org.ftqueue.tls.Tls;
 
@@ -133,12 +133,12 @@ public final class ServerSockets extends Sockets {
         void close();
     }
 
-    /** Creates a channel that can listen on these event loops. It marks the connections of other users with {@link UserRefusal#KEY}. */
+    /** Creates a channel that can listen on these event loops. Bind it at once. Its connections have a {@link UserCheck#KEY} if users are checked. */
     public ServerChannel newPort() {
         ServerChannel port = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
         IsolatedCallers.forPort().ifPresent(port.pipeline()::addFirst);
         if (users.checks()) {
-            port.pipeline().addFirst(new UserGate(users));
+            port.pipeline().addFirst(new UserGate(users.opening()));
         }
         return port;
     }

@@ -3,17 +3,19 @@ package org.ftqueue.env;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.env.SocketTable.Ends;
+import org.ftqueue.env.SocketTable.Row;
 import org.ftqueue.internal.env.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,7 @@ final class SocketOwners {
     private int waiting;
     private boolean reading;
 
-    private record Question(Ends socket, int readings, CompletableFuture<OptionalLong> owner) {}
+    private record Question(Ends socket, int readings, CompletableFuture<Optional<Row>> owner) {}
 
     SocketOwners(List<SocketTable> tables, Executor thread) {
         this.tables = new ArrayList<>(tables);
@@ -53,9 +55,13 @@ final class SocketOwners {
 
     /** Returns the instance that all listeners of this process share. */
     static synchronized SocketOwners ofProcess() throws IOException {
+        List<Path> files = SocketTable.files();
+        if (files.isEmpty()) {
+            return new SocketOwners(List.of(), task -> DaemonThreads.start("socket-owners", task));
+        }
         if (ofProcess == null) {
             List<SocketTable> tables = new ArrayList<>();
-            for (Path file : SocketTable.files()) {
+            for (Path file : files) {
                 tables.add(SocketTable.keptOpen(file));
             }
             ofProcess = new SocketOwners(
@@ -72,10 +78,10 @@ final class SocketOwners {
     }
 
     /**
-     * Returns the user id of a socket's owner; empty if no process has that socket open. Does not block. The result fails if a table
+     * Returns the row of a socket; empty if this network namespace has no such socket. Does not block. The result fails if a table
      * cannot be read, or if {@link #MAX_WAITING} questions wait.
      */
-    synchronized CompletableFuture<OptionalLong> of(Ends socket) {
+    synchronized CompletableFuture<Optional<Row>> of(Ends socket) {
         if (waiting >= MAX_WAITING) {
             return CompletableFuture.failedFuture(
                     new IOException(MAX_WAITING + " connections already wait for that check"));
@@ -119,12 +125,13 @@ final class SocketOwners {
 
     /** Answers and removes the questions whose rows it finds. */
     private void read(Map<Ends, List<Question>> open) throws IOException {
+        BitSet ports = new BitSet();
+        open.keySet().forEach(socket -> ports.set(socket.remote().getPort()));
         for (int i = 0; i < tables.size() && !open.isEmpty(); i++) {
-            tables.get(i).read(row -> {
+            tables.get(i).read(ports::get, row -> {
                 List<Question> found = open.remove(row.ends());
                 if (found != null) {
-                    OptionalLong owner = row.live() ? OptionalLong.of(row.user()) : OptionalLong.empty();
-                    found.forEach(question -> ended(question).complete(owner));
+                    found.forEach(question -> ended(question).complete(Optional.of(row)));
                 }
                 return !open.isEmpty();
             });
@@ -136,7 +143,7 @@ final class SocketOwners {
 
     private void missed(Question question) {
         if (question.readings() == READINGS) {
-            ended(question).complete(OptionalLong.empty());
+            ended(question).complete(Optional.empty());
         } else {
             synchronized (this) {
                 next.add(new Question(question.socket(), question.readings() + 1, question.owner()));
@@ -144,7 +151,7 @@ final class SocketOwners {
         }
     }
 
-    private synchronized CompletableFuture<OptionalLong> ended(Question question) {
+    private synchronized CompletableFuture<Optional<Row>> ended(Question question) {
         waiting--;
         return question.owner();
     }

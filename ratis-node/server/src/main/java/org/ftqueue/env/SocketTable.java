@@ -1,10 +1,8 @@
 package org.ftqueue.env;
 
-import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -16,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.StringTokenizer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -25,12 +24,16 @@ import java.util.function.Predicate;
  */
 @FunctionalInterface
 public interface SocketTable {
+    /** The system property that hides the tables if it is {@code off}, so that tests on Linux see the rules of other systems. */
+    String PROPERTY = "ftq.socketTables";
+
     /**
-     * Shows the rows to {@code wantsMore} until it returns false. Blocks; one thread at a time.
+     * Shows rows to {@code wantsMore} until it returns false. Blocks; one thread at a time.
      *
+     * @param remotePorts chooses the rows; the others are not parsed
      * @throws IOException if the table cannot be read
      */
-    void read(Predicate<Row> wantsMore) throws IOException;
+    void read(IntPredicate remotePorts, Predicate<Row> wantsMore) throws IOException;
 
     /** The two addresses of a socket. An IPv4-mapped address is the IPv4 address. */
     record Ends(InetSocketAddress local, InetSocketAddress remote) {}
@@ -56,16 +59,16 @@ public interface SocketTable {
     /** Returns the files of the tables that this system has. They are below {@code self}, which systemd's ProcSubset= leaves visible. */
     static List<Path> files() {
         return List.of(Path.of("/proc/self/net/tcp6"), Path.of("/proc/self/net/tcp")).stream()
-                .filter(Files::isReadable)
+                .filter(file -> !"off".equals(System.getProperty(PROPERTY)) && Files.isReadable(file))
                 .toList();
     }
 
     /** Opens a table for the life of the process, so that it can be read when connections have taken all file descriptors. */
     static SocketTable keptOpen(Path file) throws IOException {
         FileInputStream table = new FileInputStream(file.toFile());
-        return wantsMore -> {
+        return (remotePorts, wantsMore) -> {
             table.getChannel().position(0);
-            parse(table, wantsMore);
+            parse(table, remotePorts, wantsMore);
         };
     }
 
@@ -74,33 +77,53 @@ public interface SocketTable {
         List<Row> rows = new ArrayList<>();
         for (Path file : files()) {
             try (InputStream table = Files.newInputStream(file)) {
-                parse(table, rows::add);
+                parse(table, port -> true, rows::add);
             }
         }
         return rows;
     }
 
     /** Reads the text of a table, as proc_net(5) describes it, and leaves the stream open. */
-    static void parse(InputStream table, Predicate<Row> wantsMore) throws IOException {
-        BufferedReader lines = new BufferedReader(new InputStreamReader(table, StandardCharsets.US_ASCII));
-        String line = lines.readLine();
-        while (line != null) {
-            line = lines.readLine();
-            if (line != null && !wantsMore.test(row(line))) {
-                return;
+    static void parse(InputStream table, IntPredicate remotePorts, Predicate<Row> wantsMore) throws IOException {
+        // Decoding each row would take almost as long as the kernel needs to print it.
+        byte[] bytes = new byte[1 << 14];
+        boolean heading = true;
+        int held = 0;
+        int count;
+        while ((count = table.read(bytes, held, bytes.length - held)) > 0) {
+            int start = 0;
+            int filled = held + count;
+            for (int end = held; end < filled; end++) {
+                if (bytes[end] == '\n') {
+                    if (!heading && !show(bytes, start, end, remotePorts, wantsMore)) {
+                        return;
+                    }
+                    heading = false;
+                    start = end + 1;
+                }
             }
+            held = filled - start;
+            System.arraycopy(bytes, start, bytes, 0, held);
+        }
+    }
+
+    /** Returns whether more rows are wanted. The remote port has four digits, after the third colon. */
+    private static boolean show(byte[] bytes, int start, int end, IntPredicate remotePorts, Predicate<Row> wantsMore)
+            throws IOException {
+        String line = new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
+        try {
+            int port = line.indexOf(':', line.indexOf(':', line.indexOf(':') + 1) + 1) + 1;
+            return !remotePorts.test(Integer.parseInt(line, port, port + 4, 16)) || wantsMore.test(row(line));
+        } catch (NoSuchElementException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new IOException("the table of sockets has a row of an unknown form: " + line, e);
         }
     }
 
     private static Row row(String line) throws IOException {
-        try {
-            StringTokenizer columns = new StringTokenizer(line);
-            Ends ends = new Ends(address(after(1, columns)), address(columns.nextToken()));
-            long user = Long.parseLong(after(4, columns));
-            return new Row(ends, user, Long.parseLong(after(1, columns)));
-        } catch (NoSuchElementException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new IOException("the table of sockets has a row of an unknown form: " + line, e);
-        }
+        StringTokenizer columns = new StringTokenizer(line);
+        Ends ends = new Ends(address(after(1, columns)), address(columns.nextToken()));
+        long user = Long.parseLong(after(4, columns));
+        return new Row(ends, user, Long.parseLong(after(1, columns)));
     }
 
     private static String after(int skipped, StringTokenizer columns) {

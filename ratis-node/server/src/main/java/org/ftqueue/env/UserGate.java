@@ -4,18 +4,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.SocketAddress;
-import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
-import org.ftqueue.internal.env.UserRefusal;
+import org.ftqueue.internal.env.UserCheck;
 
-/**
- * Holds each accepted connection until {@link LocalUsers} has judged its caller. It is a handler of the listening channel, ahead of the one
- * that registers connections. So nothing is read from a connection that waits, and an open connection has no further handler.
- */
+/** Gives each accepted connection its {@link UserCheck}. It is a handler of the listening channel, ahead of the one that registers connections. */
 final class UserGate extends ChannelInboundHandlerAdapter {
-    private final LocalUsers users;
+    private final LocalUsers.Port users;
 
-    UserGate(LocalUsers users) {
+    UserGate(LocalUsers.Port users) {
         this.users = users;
     }
 
@@ -25,35 +20,11 @@ final class UserGate extends ChannelInboundHandlerAdapter {
         SocketAddress local = connection.localAddress();
         SocketAddress remote = connection.remoteAddress();
         if (local == null || remote == null) {
-            discard(connection);
+            // A channel without an event loop cannot be closed in another way.
+            connection.unsafe().closeForcibly();
             return;
         }
-        var unused = users.check(local, remote).whenComplete((verdict, failure) -> {
-            if (failure == null) {
-                passOn(port, connection, verdict);
-            } else {
-                discard(connection);
-            }
-        });
-    }
-
-    private static void passOn(ChannelHandlerContext port, Channel connection, Optional<UserRefusal> verdict) {
-        verdict.ifPresent(connection.attr(UserRefusal.KEY)::set);
-        try {
-            port.executor().execute(() -> {
-                if (port.channel().isOpen()) {
-                    port.fireChannelRead(connection);
-                } else {
-                    discard(connection);
-                }
-            });
-        } catch (RejectedExecutionException stopped) {
-            discard(connection);
-        }
-    }
-
-    /** A channel without an event loop cannot be closed in another way. */
-    private static void discard(Channel connection) {
-        connection.unsafe().closeForcibly();
+        connection.attr(UserCheck.KEY).set(users.check(local, remote));
+        port.fireChannelRead(connection);
     }
 }

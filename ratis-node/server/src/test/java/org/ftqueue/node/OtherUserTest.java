@@ -9,6 +9,7 @@ import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,10 @@ import org.ftqueue.config.TlsConfig;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.StatusRequest;
 import org.ftqueue.harness.Waits;
+import org.ftqueue.internal.env.UserSecret;
+import org.ftqueue.internal.wire.ClientFrame;
+import org.ftqueue.internal.wire.FrameCodec;
+import org.ftqueue.internal.wire.WireWriter;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
 import org.junit.jupiter.api.AfterEach;
@@ -151,6 +156,41 @@ class OtherUserTest {
             assertThat(talk(other.at(ports.get(3)), "\n")).startsWith("ok");
             assertThat(get(other.at(ports.get(4)), "/metrics")).startsWith("HTTP/1.1 200");
             assertThat(get(other.at(ports.get(5)), "/?Action=ListQueues")).contains("payroll");
+        }
+    }
+
+    @Test
+    void theSecretServesAnotherUserButOnlyInTheRequestThatHasIt() throws IOException {
+        start(Optional.empty(), false, AllowedUsers.NONE);
+        String secret = Files.readString(UserSecret.file()).strip();
+        String signed =
+                "GET /?Action=ListQueues HTTP/1.1\r\nHost: localhost\r\nAuthorization: AWS4-HMAC-SHA256 Credential="
+                        + secret + "/20260101/us-east-1/sqs/aws4_request\r\n\r\n";
+
+        assertThat(talk(other.at(ports.get(5)), signed + request("/?Action=ListQueues")))
+                .containsSubsequence("HTTP/1.1 200", "payroll", "HTTP/1.1 403", WHY);
+        assertThat(talk(other.at(ports.get(3)), "key|" + secret + "\n\n")).matches("ok.*\nok.*\n");
+    }
+
+    @Test
+    void framesThatFollowAHelloWaitForTheCheckOfTheirUser() throws IOException {
+        start(Optional.empty(), false, AllowedUsers.NONE);
+        WireWriter out = new WireWriter();
+        FrameCodec.encode(out, new ClientFrame.Hello(FrameCodec.VERSION, false, Optional.empty(), "eager"));
+        FrameCodec.encode(out, new ClientFrame.AskMembers(1));
+        FrameCodec.encode(out, new ClientFrame.Hello(FrameCodec.VERSION, false, Optional.empty(), "again"));
+
+        for (boolean own : List.of(true, false)) {
+            try (Socket socket = new Socket(HOST, own ? self.binaryPort() : other.at(self.binaryPort()))) {
+                socket.setSoTimeout(Waits.MILLIS);
+                socket.getOutputStream().write(out.array(), 0, out.length());
+                String answers = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+                assertThat(answers).contains(own ? "a second hello" : WHY);
+                assertThat(answers.contains(self.raftAddress()))
+                        .as("the members")
+                        .isEqualTo(own);
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.harness.Waits;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.internal.wire.ClientFrame;
 import org.ftqueue.internal.wire.FrameCodec;
 import org.ftqueue.internal.wire.WireWriter;
@@ -111,7 +113,11 @@ class RelayTest {
                             FrameCodec.FIRST_VERSION,
                             false,
                             cluster.status(ThreeNodes.N1).clusterId(),
-                            "relay"));
+                            UserSecret.read(UserSecret.file())
+                                    .orElseThrow()
+                                    .proof(
+                                            (InetSocketAddress) server.getLocalSocketAddress(),
+                                            System.currentTimeMillis())));
 
             try (Socket caller = server.accept()) {
                 assertThat(caller.getInputStream().readAllBytes()).hasSize(greeting.length());

@@ -1,6 +1,7 @@
 package org.ftqueue.shell.interactive;
 
 import com.google.re2j.Pattern;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.shell.repl.OpCodeLine;
 import org.ftqueue.tls.AccessKey;
 
@@ -30,6 +31,7 @@ final class Secrets {
 
     static boolean in(String line) {
         return line.contains(AccessKey.PREFIX)
+                || line.contains(UserSecret.PREFIX)
                 || !OpCodeLine.withoutPassword(line).equals(line)
                 || SECRET.matcher(line).find()
                 || COMMAND.matcher(line).find()

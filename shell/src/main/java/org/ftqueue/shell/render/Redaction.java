@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.ftqueue.edge.http.ConsoleToken;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.tls.AccessKey;
 
 /** Takes secrets out of text. Everything in a support archive or a test report passes here; rather too much is taken than too little. */
@@ -38,8 +39,8 @@ public final class Redaction {
     private static final Pattern ACCESS_KEY =
             Pattern.compile("(" + AccessKey.PREFIX + "[0-9a-f]{0,8}_?)([0-9a-f]{1,100})", Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern CONSOLE_TOKEN =
-            Pattern.compile("(" + ConsoleToken.PREFIX + ")([0-9a-f]{1,100})", Pattern.CASE_INSENSITIVE);
+    private static final Pattern CONSOLE_TOKEN = Pattern.compile(
+            "(" + ConsoleToken.PREFIX + "|" + UserSecret.PREFIX + ")([0-9a-f]{1,100})", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern KEY = Pattern.compile(
             "(-----BEGIN [A-Z ]*PRIVATE KEY-----)(.*?)(?=-----END|\\z)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);

@@ -212,7 +212,7 @@ public final class NodeLink implements Connection.Handler {
         // With a key there is TLS, and the node has proved that it is one.
         key = address.tls().flatMap(Tls::key);
         String shown = key.map(AccessKey::text).orElse("");
-        send(new ClientFrame.Hello(FrameCodec.VERSION, false, address.clusterId(), name, shown));
+        send(new ClientFrame.Hello(FrameCodec.VERSION, false, address.clusterId(), opened.proofOr(name), shown));
         flush();
     }
 

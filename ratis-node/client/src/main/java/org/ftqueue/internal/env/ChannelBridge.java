@@ -12,6 +12,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.AttributeKey;
 import java.security.cert.X509Certificate;
+import java.util.Objects;
 import java.util.Optional;
 import org.ftqueue.internal.tls.Admission;
 import org.ftqueue.internal.tls.Caller;
@@ -99,8 +100,13 @@ public final class ChannelBridge extends ChannelInboundHandlerAdapter implements
     }
 
     @Override
-    public Optional<UserRefusal> userRefusal() {
-        return Optional.ofNullable(channel.attr(UserRefusal.KEY).get());
+    public UserCheck user() {
+        return Objects.requireNonNullElse(channel.attr(UserCheck.KEY).get(), UserCheck.NONE);
+    }
+
+    @Override
+    public String proofOr(String name) {
+        return UserSecret.proofOfProcess(channel.remoteAddress()).orElse(name);
     }
 
     @Override
@@ -212,11 +218,6 @@ public final class ChannelBridge extends ChannelInboundHandlerAdapter implements
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        Optional<UserRefusal> refusal = userRefusal();
-        if (refusal.isPresent() && !handler.refusesByRequest()) {
-            refuse(caller, refusal.get().announce());
-            return;
-        }
         active = true;
         handler.opened(this);
     }

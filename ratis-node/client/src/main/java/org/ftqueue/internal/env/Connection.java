@@ -2,6 +2,8 @@ package org.ftqueue.internal.env;
 
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.ftqueue.internal.tls.Caller;
 
 /** One TCP connection. Everything but {@link #thread()} is for its own thread only. */
@@ -42,9 +44,38 @@ public interface Connection {
     /** Who that is, as far as its certificate proves it. */
     Caller caller();
 
-    /** Returns the verdict if the server does not serve the caller's user of the operating system. */
-    default Optional<UserRefusal> userRefusal() {
-        return Optional.empty();
+    /** Returns the check of the caller's user, in a server. The handler must ask it before it serves anything. */
+    default UserCheck user() {
+        return UserCheck.NONE;
+    }
+
+    /**
+     * Asks {@link #user}, and passes the refusal on: at once if it is known, and otherwise later on this connection's thread. If the
+     * caller cannot be checked, the connection is closed instead.
+     */
+    default void checkUser(String shown, Consumer<Optional<String>> verdict) {
+        CompletableFuture<Optional<String>> refusal = user().refusal(shown);
+        if (refusal.isDone() && !refusal.isCompletedExceptionally()) {
+            verdict.accept(refusal.join());
+            return;
+        }
+        var unused = refusal.whenCompleteAsync(
+                (why, failure) -> {
+                    if (failure != null) {
+                        close();
+                    } else if (isOpen()) {
+                        verdict.accept(why);
+                    }
+                },
+                thread());
+    }
+
+    /**
+     * Returns the name for a hello, in a client: the proof of the {@link UserSecret} if there is one for this peer, or else the given
+     * name. Nodes of every version accept any name.
+     */
+    default String proofOr(String name) {
+        return name;
     }
 
     /** Returns the certificate that the node has presented, in a client; empty without TLS. */
@@ -69,11 +100,6 @@ public interface Connection {
          * access key.
          */
         default boolean takesKeys() {
-            return false;
-        }
-
-        /** Whether a connection with a {@link Connection#userRefusal} is opened, since this handler refuses each request itself. */
-        default boolean refusesByRequest() {
             return false;
         }
 

@@ -1,6 +1,7 @@
 package org.ftqueue.internal.tls;
 
 import java.util.regex.Pattern;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.tls.AccessKey;
 
 /** Removes secrets from messages. People paste a key where the name of its file belongs, and messages quote that name. */
@@ -11,7 +12,8 @@ public final class Secrets {
     private static final Pattern BASE64 =
             Pattern.compile("(?<![A-Za-z0-9])(?:LS0tLS1|MI[GHI]|M[CEHI][4AEQc])[A-Za-z0-9+/=]{56}[A-Za-z0-9+/=\\s]*");
 
-    private static final Pattern ACCESS_KEY = Pattern.compile("(" + AccessKey.PREFIX + "[0-9a-f]{8}_)[0-9a-f]+");
+    private static final Pattern ACCESS_KEY =
+            Pattern.compile("(" + AccessKey.PREFIX + "[0-9a-f]{8}_|" + UserSecret.PREFIX + ")[0-9a-f]+");
 
     /** To the end of the line or of its quotes, since a password may have any character. A long URL is hidden unread. */
     private static final Pattern DATABASE_URL = Pattern.compile(
@@ -20,7 +22,7 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** Returns the text with placeholders for PEM text, keys in Base64, the secret part of access keys, and database URLs with a user or password. */
+    /** Returns the text with placeholders for PEM text, keys in Base64, access keys, users' secrets, and database URLs with a user or password. */
     public static String hide(String text) {
         String withoutPem = PEM.matcher(DATABASE_URL.matcher(text).replaceAll("$1/(hidden)"))
                 .replaceAll("(PEM text)");

@@ -19,7 +19,7 @@ public sealed interface ClientFrame {
      *
      * @param nodeLink  the sender is a node of the cluster that forwards for its clients
      * @param clusterId if present, the node must belong to this cluster
-     * @param name      who is there, for logs
+     * @param name      who is there, or a proof of the user's secret
      * @param key       access key of the client; empty if it has none. Not in protocol version 1
      */
     record Hello(int version, boolean nodeLink, Optional<UUID> clusterId, String name, String key)
@@ -32,7 +32,7 @@ public sealed interface ClientFrame {
         /** Without its secret. */
         @Override
         public String toString() {
-            return "Hello of " + name;
+            return "Hello of version " + version;
         }
     }
 

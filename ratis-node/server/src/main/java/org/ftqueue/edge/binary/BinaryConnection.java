@@ -1,6 +1,8 @@
 package org.ftqueue.edge.binary;
 
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,6 +84,9 @@ final class BinaryConnection implements Connection.Handler {
 
     private final Consumer<WireReader> frame = this::frame;
 
+    /** The frames that arrived while the caller's user was checked. Nothing more is read meanwhile. */
+    private final Queue<ClientFrame> early = new ArrayDeque<>(0);
+
     private Connection connection;
     private Origin origin;
 
@@ -139,7 +144,7 @@ final class BinaryConnection implements Connection.Handler {
         download = new StateDownload(node.self(), node.copies(), opened.thread(), line -> router.changed(origin, line));
         large = largeFrames.open(opened.thread(), this::readIfRoom, this::leadershipChanged);
         connections.add(this);
-        helloExchange = new HelloExchange(node, keys, opened, this::welcome, this::goodbye);
+        helloExchange = new HelloExchange(node, keys, opened, this::welcome, this::goodbye, this::handleEarly);
     }
 
     /** Before it has asked for anything. */
@@ -161,9 +166,7 @@ final class BinaryConnection implements Connection.Handler {
     public void refused(Connection caller, String why) {
         connection = caller;
         // Without TLS it may be a program of the first release, which knows this reason.
-        boolean lacksTls =
-                caller.caller().equals(Caller.PLAIN) && caller.userRefusal().isEmpty();
-        goodbye(lacksTls ? Reason.UNSUPPORTED_VERSION : Reason.ACCESS_DENIED, why);
+        goodbye(caller.caller().equals(Caller.PLAIN) ? Reason.UNSUPPORTED_VERSION : Reason.ACCESS_DENIED, why);
     }
 
     @Override
@@ -225,10 +228,24 @@ final class BinaryConnection implements Connection.Handler {
     // ---- frames from the client
 
     private void frame(WireReader in) {
-        if (!closing) {
+        if (helloExchange.checksUser()) {
+            early.add(FrameCodec.decodeClient(in));
+        } else if (!closing) {
             handle(FrameCodec.decodeClient(in));
         }
         large.frameEnded();
+    }
+
+    private void handleEarly() {
+        try {
+            while (!early.isEmpty() && !closing) {
+                handle(early.remove());
+            }
+        } catch (WireException e) {
+            goodbye(Reason.MALFORMED, e.getMessage());
+        }
+        flush();
+        readIfRoom();
     }
 
     private void handle(ClientFrame frame) {
@@ -612,7 +629,10 @@ final class BinaryConnection implements Connection.Handler {
 
     private void readIfRoom() {
         slow = isSlow();
-        connection.read(!connection.congested() && outstanding < MAX_OUTSTANDING && !large.isWaiting());
+        connection.read(!helloExchange.checksUser()
+                && !connection.congested()
+                && outstanding < MAX_OUTSTANDING
+                && !large.isWaiting());
     }
 
     /** Tells who leads. Any thread. */

@@ -55,7 +55,7 @@ final class ClusterGreeting implements Connection.Handler {
             return;
         }
         WireWriter out = new WireWriter();
-        FrameCodec.encode(out, new ClientFrame.Hello(FrameCodec.VERSION, false, cluster, "relay"));
+        FrameCodec.encode(out, new ClientFrame.Hello(FrameCodec.VERSION, false, cluster, opened.proofOr("relay")));
         opened.send(out.array(), 0, out.length());
     }
 

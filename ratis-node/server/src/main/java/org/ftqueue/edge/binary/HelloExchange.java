@@ -28,15 +28,24 @@ final class HelloExchange {
     private final BiConsumer<Reason, String> refused;
     private final ShownKey key;
     private final EventThread.Timer timer;
+    private final Runnable userChecked;
     private boolean heard;
+    private boolean checksUser;
 
-    /** @param refused may also come later, when the access key of the client is not good any more */
+    /**
+     * Starts to wait for the hello.
+     *
+     * @param refused     may also come later, when the access key of the client is not good any more
+     * @param userChecked runs when {@link #checksUser} has ended
+     */
     HelloExchange(
             NodeDirectory node,
             KeyCheck keys,
             Connection connection,
             BiConsumer<ClientFrame.Hello, Origin> admitted,
-            BiConsumer<Reason, String> refused) {
+            BiConsumer<Reason, String> refused,
+            Runnable userChecked) {
+        this.userChecked = userChecked;
         this.node = node;
         this.keys = keys;
         this.connection = connection;
@@ -56,6 +65,20 @@ final class HelloExchange {
             return;
         }
         heard = true;
+        checksUser = true;
+        connection.checkUser(hello.name(), refusal -> {
+            checksUser = false;
+            refusal.ifPresentOrElse(why -> refused.accept(Reason.ACCESS_DENIED, why), () -> identify(hello));
+            userChecked.run();
+        });
+    }
+
+    /** Returns whether the hello waits for the check of its user. Further frames must wait too. */
+    boolean checksUser() {
+        return checksUser;
+    }
+
+    private void identify(ClientFrame.Hello hello) {
         Optional<RejectedException> refusal = refusal(hello);
         if (refusal.isPresent()) {
             refused.accept(refusal.get().reason(), refusal.get().getMessage());

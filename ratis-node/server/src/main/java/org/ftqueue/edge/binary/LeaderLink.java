@@ -183,7 +183,7 @@ final class LeaderLink implements Connection.Handler {
                         FrameCodec.VERSION,
                         true,
                         self.clusterId(),
-                        "node " + self.self().value()));
+                        opened.proofOr("node " + self.self().value())));
         flush();
     }
 

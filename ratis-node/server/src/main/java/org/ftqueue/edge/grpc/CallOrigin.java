@@ -23,7 +23,7 @@ import org.ftqueue.tls.AccessKey;
 /** Tells the services where a call comes from. Who has no certificate shows an access key with each call. */
 final class CallOrigin implements ServerInterceptor {
     private static final Context.Key<Origin> KEY = Context.keyWithDefault("origin", Origin.UNKNOWN);
-    private static final Metadata.Key<String> AUTHORIZATION =
+    static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
     private static final String BEARER = "Bearer ";
 

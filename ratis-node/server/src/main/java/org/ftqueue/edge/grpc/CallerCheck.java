@@ -1,13 +1,19 @@
 package org.ftqueue.edge.grpc;
 
 import io.grpc.Attributes;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Caller;
 
 /** Refuses the calls of those who may not call. */
@@ -24,14 +30,51 @@ final class CallerCheck implements ServerInterceptor {
     /** Why another one was not. */
     static final Attributes.Key<String> REFUSAL = Attributes.Key.create("refusal");
 
+    /** Of a connection whose user is checked. */
+    static final Attributes.Key<User> USER = Attributes.Key.create("user");
+
+    /**
+     * The check of one connection's user.
+     *
+     * @param thread of the connection
+     * @param served to be run when a call is served, or the connection is closed soon
+     */
+    record User(UserCheck check, Executor thread, Runnable served) {}
+
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         String refusal = call.getAttributes().get(REFUSAL);
+        User user = call.getAttributes().get(USER);
         if (refusal != null) {
-            call.close(Status.UNAUTHENTICATED.withDescription(refusal), new Metadata());
-            return new ServerCall.Listener<>() {};
+            return refuse(call, Status.UNAUTHENTICATED.withDescription(refusal));
+        } else if (user == null) {
+            return next.startCall(call, headers);
         }
-        return next.startCall(call, headers);
+        CompletableFuture<Optional<String>> verdict =
+                user.check().refusal(Objects.requireNonNullElse(headers.get(CallOrigin.AUTHORIZATION), ""));
+        Supplier<ServerCall.Listener<Q>> start = () -> {
+            if (verdict.isCompletedExceptionally()) {
+                return refuse(call, Status.UNAVAILABLE.withDescription("the caller's user cannot be checked now"));
+            } else if (verdict.join().isPresent()) {
+                return refuse(
+                        call,
+                        Status.UNAUTHENTICATED.withDescription(verdict.join().get()));
+            }
+            user.served().run();
+            return next.startCall(call, headers);
+        };
+        if (verdict.isDone()) {
+            return start.get();
+        }
+        LaterCall<Q> later = new LaterCall<>();
+        var unused = verdict.whenCompleteAsync(
+                (why, failure) -> later.begin(start), Context.current().fixedContextExecutor(user.thread()));
+        return later;
+    }
+
+    private static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, Status why) {
+        call.close(why, new Metadata());
+        return new ServerCall.Listener<>() {};
     }
 }

@@ -7,6 +7,7 @@ import io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.ProtocolNegotiationEvent;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -15,7 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.env.SecuredPort;
 import org.ftqueue.env.ServerSockets;
-import org.ftqueue.internal.env.UserRefusal;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Caller;
 
 /**
@@ -25,7 +26,7 @@ import org.ftqueue.internal.tls.Caller;
 final class GrpcPort implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final long REFUSED_SECONDS = 10;
 
-    /** In which callers without a certificate have to make a call with a good access key. */
+    /** In which callers without a certificate have to make a call with a good access key, or with the user's secret. */
     private static final long KEY_SECONDS = 10;
 
     private final ServerSockets sockets;
@@ -110,15 +111,26 @@ final class GrpcPort implements InternalProtocolNegotiator.ProtocolNegotiator {
         }
     }
 
-    /** Lets the caller in, unless its user is not served. */
+    /** Lets the caller in. If users are checked, {@link CallerCheck} does so for each call. */
     private static void admit(
             ChannelHandlerContext context, GrpcHttp2ConnectionHandler connection, Attributes.Builder known) {
-        UserRefusal refusal = context.channel().attr(UserRefusal.KEY).get();
-        if (refusal == null) {
-            begin(context, connection, known);
-        } else {
-            refuse(context, connection, refusal.announce());
+        Channel channel = context.channel();
+        UserCheck user = channel.attr(UserCheck.KEY).get();
+        if (user != null) {
+            Future<?> end =
+                    context.executor().schedule(() -> closeUnlessServed(channel, user), KEY_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().addListener(closed -> end.cancel(false));
+            known.set(CallerCheck.USER, new CallerCheck.User(user, channel.eventLoop(), () -> end.cancel(false)));
         }
+        begin(context, connection, known);
+    }
+
+    private static void closeUnlessServed(Channel channel, UserCheck user) {
+        var unused = user.refusal("").whenComplete((refusal, failure) -> {
+            if (failure != null || refusal.isPresent()) {
+                var unusedClose = channel.close();
+            }
+        });
     }
 
     private static void refuse(ChannelHandlerContext context, GrpcHttp2ConnectionHandler connection, String why) {

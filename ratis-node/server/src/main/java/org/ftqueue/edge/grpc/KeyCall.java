@@ -2,8 +2,6 @@ package org.ftqueue.edge.grpc;
 
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.ftqueue.api.Identity;
@@ -18,17 +16,12 @@ import org.ftqueue.internal.tls.Caller;
  * A call whose caller has shown an access key. It begins when it is known whose key that is; what gRPC tells before that waits. It
  * ends when the key does. Confined to the connection's thread, but for what the service answers.
  */
-final class KeyCall<Q, R> extends ServerCall.Listener<Q> {
+final class KeyCall<Q, R> extends LaterCall<Q> {
     private final Origin origin;
     private final KeyCheck keys;
     private final EventThread thread;
     private final GuardedCall<Q, R> answers;
 
-    /** What came before the call began. */
-    private final List<Consumer<ServerCall.Listener<Q>>> early = new ArrayList<>();
-
-    private ServerCall.Listener<Q> service;
-    private boolean over;
     private Runnable release = () -> {};
 
     KeyCall(ServerCall<Q, R> call, Origin origin, KeyCheck keys, EventThread thread) {
@@ -51,21 +44,17 @@ final class KeyCall<Q, R> extends ServerCall.Listener<Q> {
 
     private void known(
             Identity holder, Throwable refusal, BiFunction<Identity, ServerCall<Q, R>, ServerCall.Listener<Q>> start) {
-        if (over) {
-            return;
-        }
-        if (refusal != null) {
-            keys.refused(origin, (RejectedException) refusal);
-            boolean definite = ((RejectedException) refusal).reason() == Reason.ACCESS_DENIED;
-            over = true;
-            answers.refuse(
-                    (definite ? Status.UNAUTHENTICATED : Status.UNAVAILABLE).withDescription(refusal.getMessage()));
-            return;
-        }
-        release = keys.hold(holder, why -> thread.execute(() -> keyEnded(why)));
-        service = start.apply(holder, answers);
-        early.forEach(event -> event.accept(service));
-        early.clear();
+        begin(() -> {
+            if (refusal != null) {
+                keys.refused(origin, (RejectedException) refusal);
+                boolean definite = ((RejectedException) refusal).reason() == Reason.ACCESS_DENIED;
+                answers.refuse(
+                        (definite ? Status.UNAUTHENTICATED : Status.UNAVAILABLE).withDescription(refusal.getMessage()));
+                return new ServerCall.Listener<>() {};
+            }
+            release = keys.hold(holder, why -> thread.execute(() -> keyEnded(why)));
+            return start.apply(holder, answers);
+        });
     }
 
     private void keyEnded(String why) {
@@ -74,42 +63,9 @@ final class KeyCall<Q, R> extends ServerCall.Listener<Q> {
         end(ServerCall.Listener::onCancel);
     }
 
-    private void tell(Consumer<ServerCall.Listener<Q>> event) {
-        if (service != null && !over) {
-            event.accept(service);
-        } else if (!over) {
-            early.add(event);
-        }
-    }
-
-    private void end(Consumer<ServerCall.Listener<Q>> lastEvent) {
-        tell(lastEvent);
-        over = true;
+    @Override
+    void end(Consumer<ServerCall.Listener<Q>> lastEvent) {
+        super.end(lastEvent);
         release.run();
-    }
-
-    @Override
-    public void onMessage(Q message) {
-        tell(listener -> listener.onMessage(message));
-    }
-
-    @Override
-    public void onHalfClose() {
-        tell(ServerCall.Listener::onHalfClose);
-    }
-
-    @Override
-    public void onReady() {
-        tell(ServerCall.Listener::onReady);
-    }
-
-    @Override
-    public void onCancel() {
-        end(ServerCall.Listener::onCancel);
-    }
-
-    @Override
-    public void onComplete() {
-        end(ServerCall.Listener::onComplete);
     }
 }

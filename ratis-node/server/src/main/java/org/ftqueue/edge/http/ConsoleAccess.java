@@ -10,6 +10,7 @@ import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Caller;
 import org.ftqueue.report.Sight;
 import org.ftqueue.tls.AccessKey;
@@ -41,8 +42,8 @@ public final class ConsoleAccess {
      * Returns whether the request can come from a web page whose owner has pointed its host name at this node (DNS rebinding). Such
      * a page has no token, and over TLS the node's certificate does not fit its name.
      */
-    boolean mayBeRebound(HttpRequest request, Caller caller) {
-        if (!caller.equals(Caller.PLAIN) || token.matches(secret(request))) {
+    boolean mayBeRebound(HttpRequest request, Caller caller, UserCheck user) {
+        if (!caller.equals(Caller.PLAIN) || isOfOwner(request, user)) {
             return false;
         }
         return !request.hasFixedHost()
@@ -50,6 +51,16 @@ public final class ConsoleAccess {
                         .filter(peer -> peer.id().equals(node.self()))
                         .flatMap(peer -> peer.endpoints().http().stream())
                         .noneMatch(request::hasHost);
+    }
+
+    /** Returns whether the request has this node's token. */
+    boolean hasToken(HttpRequest request) {
+        return token.matches(secret(request));
+    }
+
+    /** The node's user can read the token, so that user's secret opens the same pages. */
+    private boolean isOfOwner(HttpRequest request, UserCheck user) {
+        return hasToken(request) || user.isSecretIn(secret(request));
     }
 
     /** Empty if the request has none. */
@@ -128,7 +139,7 @@ public final class ConsoleAccess {
         } else if (node.local().adminRefusal() != null) {
             // The token's holder has no name, and so no right.
             answer.accept(Page.unauthorized("Access control is on, so items need an access key."));
-        } else if (token.matches(secret)) {
+        } else if (isOfOwner(request, connection.user())) {
             ask(request, Origin.of(connection), connection, answer);
         } else if (secret.isEmpty()) {
             answer.accept(

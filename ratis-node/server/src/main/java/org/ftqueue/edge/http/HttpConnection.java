@@ -3,10 +3,12 @@ package org.ftqueue.edge.http;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.ftqueue.edge.BodyTurns;
 import org.ftqueue.internal.env.Connection;
 import org.ftqueue.internal.env.EventThread;
+import org.ftqueue.internal.env.UserCheck;
 
 /** One client, whose requests are answered one after the other. Confined to the connection's thread. */
 final class HttpConnection implements Connection.Handler {
@@ -15,7 +17,7 @@ final class HttpConnection implements Connection.Handler {
     /** A large body waits so long for its turn. */
     private static final long TURN_WAIT_MILLIS = 5_000;
 
-    /** The owner of the connections of all users who are not served, so that these evict each other. No identity has this name. */
+    /** The owner of the connections of all callers who have not been served, so that these evict each other. No identity has this name. */
     private static final String OTHER_USERS = " other users";
 
     private final HttpConnections all;
@@ -28,6 +30,13 @@ final class HttpConnection implements Connection.Handler {
     private EventThread.Timer look = () -> {};
     private Optional<BodyTurns.Turn> turn = Optional.empty();
     private boolean answering;
+
+    /** A request has passed the check of its user. */
+    private boolean served;
+
+    /** The check of the caller's user is running. */
+    private boolean checking;
+
     private boolean inputEnded;
     private boolean closing;
 
@@ -48,6 +57,7 @@ final class HttpConnection implements Connection.Handler {
     @Override
     public void opened(Connection opened) {
         connection = opened;
+        served = opened.user().equals(UserCheck.NONE);
         all.heard(this);
         awaitRequest();
     }
@@ -55,12 +65,6 @@ final class HttpConnection implements Connection.Handler {
     /** The responder checks callers without a certificate. */
     @Override
     public boolean takesKeys() {
-        return true;
-    }
-
-    /** A health check is served to every user, and the form of a refusal depends on the request. */
-    @Override
-    public boolean refusesByRequest() {
         return true;
     }
 
@@ -122,7 +126,7 @@ final class HttpConnection implements Connection.Handler {
 
     /** See {@link HttpConnections.Responder#owner}. */
     String owner() {
-        return connection.userRefusal().isPresent() ? OTHER_USERS : responder.owner();
+        return served ? responder.owner() : OTHER_USERS;
     }
 
     /** Whether a page is made for it. */
@@ -132,28 +136,13 @@ final class HttpConnection implements Connection.Handler {
 
     /** An unread answer holds back the next, since only large ones count in the output budget. */
     private boolean takesRequest() {
-        return !answering && !closing && connection.unsentBytes() == 0;
+        return !answering && !checking && !closing && connection.unsentBytes() == 0;
     }
 
     private void work() {
-        while (takesRequest()) {
-            HttpCodec.Step step = codec.next();
-            Optional<HttpRequest> head =
-                    step instanceof HttpCodec.Complete whole ? Optional.of(whole.request()) : codec.head();
-            if (head.filter(this::isRefused).isPresent()) {
-                refuse(Page.FORBIDDEN, connection.userRefusal().orElseThrow().announce(), head);
-            } else if (step instanceof HttpCodec.Complete complete) {
-                answer(complete.request());
-            } else if (step instanceof HttpCodec.Refused refusal) {
-                refuse(refusal.status(), refusal.why());
-            } else if (step instanceof HttpCodec.AwaitsContinue) {
-                new HttpBody().sendAfter(HttpCodec.encodeHead(Page.CONTINUE, Map.of()), connection);
-            } else if (inputEnded) {
-                hangUp();
-            } else {
-                paceLargeBody();
-                break;
-            }
+        boolean more = true;
+        while (more && takesRequest()) {
+            more = take(codec.next());
         }
         if (closing) {
             return;
@@ -169,8 +158,49 @@ final class HttpConnection implements Connection.Handler {
                         : codec.heldBytes() == 0 && !inputEnded);
     }
 
-    private boolean isRefused(HttpRequest request) {
-        return connection.userRefusal().isPresent() && !all.servesEveryUser(request);
+    /** Acts on a step if the caller's user is served. Returns whether to read the next step. */
+    private boolean take(HttpCodec.Step step) {
+        Optional<HttpRequest> head =
+                step instanceof HttpCodec.Complete whole ? Optional.of(whole.request()) : codec.head();
+        if (head.isPresent() && !all.needsNoUser(head.get(), connection.user())) {
+            // A proxy may send the requests of several users on one connection, so each one needs the secret.
+            CompletableFuture<Optional<String>> refusal =
+                    connection.user().refusal(head.get().credentials());
+            if (!refusal.isDone()) {
+                checking = true;
+                var unused = refusal.whenCompleteAsync((why, failure) -> checked(step), connection.thread());
+                return false;
+            } else if (refusal.isCompletedExceptionally()) {
+                hangUp();
+                return false;
+            } else if (refusal.join().isPresent()) {
+                refuse(Page.FORBIDDEN, refusal.join().get(), head);
+                return false;
+            }
+            served = true;
+        }
+        if (step instanceof HttpCodec.Complete complete) {
+            answer(complete.request());
+        } else if (step instanceof HttpCodec.Refused refusal) {
+            refuse(refusal.status(), refusal.why());
+        } else if (step instanceof HttpCodec.AwaitsContinue) {
+            new HttpBody().sendAfter(HttpCodec.encodeHead(Page.CONTINUE, Map.of()), connection);
+        } else if (inputEnded) {
+            hangUp();
+        } else {
+            paceLargeBody();
+            return false;
+        }
+        return true;
+    }
+
+    /** An incomplete request is read again, since more of it may have arrived. */
+    private void checked(HttpCodec.Step step) {
+        checking = false;
+        if (!closing && !(step instanceof HttpCodec.Incomplete)) {
+            take(step);
+        }
+        work();
     }
 
     private void paceLargeBody() {

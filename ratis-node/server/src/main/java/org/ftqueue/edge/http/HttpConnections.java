@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.ftqueue.edge.BodyTurns;
 import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.env.UserCheck;
 
 /** The open connections of one HTTP port, bounded in number. They all live on one event thread; only {@link #count} is for others. */
 public final class HttpConnections {
@@ -48,7 +49,7 @@ public final class HttpConnections {
     private final HttpLimits limits;
     private final Supplier<Responder> responders;
     private final BodyTurns turns;
-    private final Predicate<String> healthChecks;
+    private final BiPredicate<HttpRequest, UserCheck> needsNoUser;
 
     /** Ordered by when they last sent something, oldest first. */
     private final Set<HttpConnection> open = new LinkedHashSet<>();
@@ -59,12 +60,13 @@ public final class HttpConnections {
 
     /** Creates the set for a port with these limits; {@code responders} is asked once for each connection. */
     public HttpConnections(HttpLimits limits, Supplier<Responder> responders) {
-        this(limits, responders, path -> false);
+        this(limits, responders, (request, user) -> false);
     }
 
-    /** As above; every user of the machine may ask for the paths that {@code healthChecks} accepts. */
-    HttpConnections(HttpLimits limits, Supplier<Responder> responders, Predicate<String> healthChecks) {
-        this.healthChecks = healthChecks;
+    /** As above; the requests that {@code needsNoUser} accepts are served without a check of their user. */
+    HttpConnections(
+            HttpLimits limits, Supplier<Responder> responders, BiPredicate<HttpRequest, UserCheck> needsNoUser) {
+        this.needsNoUser = needsNoUser;
         this.limits = limits;
         this.responders = responders;
         this.turns = new BodyTurns(limits::pacedBytes);
@@ -76,8 +78,8 @@ public final class HttpConnections {
     }
 
     /** Returns whether the request is answered also for a user of the machine who is not served. */
-    boolean servesEveryUser(HttpRequest request) {
-        return healthChecks.test(request.path());
+    boolean needsNoUser(HttpRequest request, UserCheck user) {
+        return needsNoUser.test(request, user);
     }
 
     /** Notes that a connection is new or has sent something. Beyond the limit, evicts another. */

@@ -51,6 +51,11 @@ public record HttpRequest(String method, URI target, boolean last, Map<String, S
         return fields.getOrDefault(name, "");
     }
 
+    /** Returns the fields that can hold an access key or a secret, as one text. */
+    String credentials() {
+        return (field("authorization") + " " + field("x-amz-security-token")).strip();
+    }
+
     /** Returns the field {@code Idempotency-Key}, in any of its usual spellings. */
     public Optional<String> idempotencyKey() {
         return Optional.ofNullable(fields.get("idempotency-key"))

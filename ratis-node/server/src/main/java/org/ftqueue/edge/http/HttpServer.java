@@ -11,6 +11,7 @@ import org.ftqueue.edge.Listener;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.internal.env.Connection;
 import org.ftqueue.internal.env.DaemonThreads;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Caller;
 import org.ftqueue.observe.Health;
 import org.ftqueue.report.Sight;
@@ -32,8 +33,7 @@ public final class HttpServer implements Listener {
     private final Figures figures;
     private final ConsoleAccess access;
     private final AtomicInteger threads = new AtomicInteger();
-    private final HttpConnections connections =
-            new HttpConnections(LIMITS, () -> this::respond, Audience::isHealthCheck);
+    private final HttpConnections connections = new HttpConnections(LIMITS, () -> this::respond, this::needsNoUser);
 
     private ExecutorService makers;
     private ServerSockets sockets;
@@ -75,10 +75,17 @@ public final class HttpServer implements Listener {
         return DaemonThreads.unstarted("http-" + threads.incrementAndGet(), task);
     }
 
+    /** Where callers need the secret, a browser loads the console's files without one, and then sends the node's token. */
+    private boolean needsNoUser(HttpRequest request, UserCheck user) {
+        return Audience.isHealthCheck(request.path())
+                || (user.needsSecret() && (Pages.filePaths().contains(request.path()) || access.hasToken(request)));
+    }
+
     private void respond(HttpRequest request, Connection connection, Consumer<HttpResponse> response) {
         Consumer<Page> answer = page -> response.accept(page.response());
         Caller caller = connection.caller();
-        Consumer<Sight> show = sight -> make(answer, () -> answer.accept(page(request, caller, sight)));
+        UserCheck user = connection.user();
+        Consumer<Sight> show = sight -> make(answer, () -> answer.accept(page(request, caller, user, sight)));
         // An unknown path gets its 404 as a file would.
         switch (Audience.of(request.path()).orElse(Audience.FILES)) {
             case HEALTH, FILES -> show.accept(Sight.NODE);
@@ -98,8 +105,8 @@ public final class HttpServer implements Listener {
         });
     }
 
-    private Page page(HttpRequest request, Caller caller, Sight sight) {
-        return Pages.dependsOnHost(request) && access.mayBeRebound(request, caller)
+    private Page page(HttpRequest request, Caller caller, UserCheck user, Sight sight) {
+        return Pages.dependsOnHost(request) && access.mayBeRebound(request, caller, user)
                 ? pages.answerUnderForeignHost(request.method(), request.target())
                 : pages.answer(request.method(), request.target(), sight);
     }

@@ -18,7 +18,7 @@ public final class ProbeServer implements AutoCloseable {
     private final HttpConnections connections = new HttpConnections(
             HttpServer.LIMITS,
             () -> (request, connection, answer) -> answer.accept(page(request).response()),
-            Audience::isHealthCheck);
+            (request, user) -> Audience.isHealthCheck(request.path()));
 
     /**
      * Creates a server that does not listen yet. Both suppliers are called on its I/O thread, and must not block.

@@ -21,6 +21,8 @@ import org.ftqueue.edge.chat.ChatConnection;
 import org.ftqueue.edge.chat.ChatConnections;
 import org.ftqueue.edge.chat.Delivered;
 import org.ftqueue.internal.env.Connection;
+import org.ftqueue.internal.env.UserCheck;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.internal.tls.Caller;
 import org.ftqueue.internal.wire.ChatCodec;
 import org.ftqueue.internal.wire.queue.QueueReplies;
@@ -45,7 +47,7 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
     /** Nobody is logged in, and no line came for this long. */
     static final long IDLE_MILLIS = 600_000;
 
-    /** In which callers without a certificate have to show an access key. */
+    /** In which callers without a certificate have to show an access key or the user's secret. */
     static final long KEY_MILLIS = 10_000;
 
     private static final int FLUSH_CHARACTERS = 1 << 15;
@@ -63,6 +65,9 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
 
     /** It is known who calls, or does not matter. */
     private boolean identified;
+
+    /** The caller's user is served. */
+    private boolean served;
 
     /** A line is being answered. */
     private boolean busy;
@@ -100,6 +105,11 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
         if (!identified) {
             opened.thread().schedule(KEY_MILLIS, this::requireKey);
         }
+        served = opened.user().equals(UserCheck.NONE);
+        if (!served) {
+            // Otherwise other users could take all connections by saying nothing.
+            opened.thread().schedule(KEY_MILLIS, () -> ifServed("", () -> {}));
+        }
         lastLineNanos = desks.clock().monotonicNanos();
         if (connections.size() > LineServer.MAX_CONNECTIONS) {
             goodbye(
@@ -112,6 +122,18 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
     @Override
     public boolean takesKeys() {
         return true;
+    }
+
+    /** Goes on if the caller's user is served, and otherwise hangs up. */
+    private void ifServed(String shown, Runnable next) {
+        if (served || closing) {
+            next.run();
+            return;
+        }
+        connection.checkUser(shown, refusal -> {
+            served = refusal.isEmpty();
+            refusal.ifPresentOrElse(why -> goodbye(Reason.ACCESS_DENIED.name(), why), next);
+        });
     }
 
     /** Hangs up on a caller that has shown neither a certificate nor a key. */
@@ -223,7 +245,10 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
             if (line.isPresent()) {
                 busy = true;
                 lastLineNanos = desks.clock().monotonicNanos();
-                acknowledge(() -> answer(line.get()));
+                String shown = served
+                        ? ""
+                        : line.get().bytes().map(LineConnection::ascii).orElse("");
+                ifServed(shown, () -> acknowledge(() -> answer(line.get())));
             } else if (inputEnded) {
                 if (lines.pendingBytes() > 0) {
                     write(LineAnswer.error(Reason.MALFORMED, "the last line has no line feed, so it was ignored"));
@@ -235,6 +260,10 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
         }
         connection.unfinished(lines.pendingBytes() > TYPED_BYTES ? lines.pendingBytes() : 0);
         readIfWanted();
+    }
+
+    private static String ascii(byte[] bytes) {
+        return new String(bytes, StandardCharsets.US_ASCII);
     }
 
     private void readIfWanted() {
@@ -279,6 +308,11 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
     }
 
     private void showKey(String text) {
+        if (identified && text.startsWith(UserSecret.PREFIX)) {
+            // The caller's user is served, and a secret changes no rights.
+            done(LineAnswer.ok(Origin.of(connection).identity().name()));
+            return;
+        }
         key.show(
                 text,
                 holder -> {

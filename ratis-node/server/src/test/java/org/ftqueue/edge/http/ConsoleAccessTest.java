@@ -27,6 +27,7 @@ import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.edge.WorkerConnection;
 import org.ftqueue.internal.env.Randomness;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.env.VirtualClock;
 import org.ftqueue.internal.env.VirtualThread;
 import org.ftqueue.internal.tls.Caller;
@@ -280,8 +281,8 @@ class ConsoleAccessTest {
     void onlyANameThatOthersControlCanBeRebound(String host, boolean foreign) {
         HttpRequest request = request("GET", "/console.json", "Host: " + host + "\r\n");
 
-        assertThat(console.mayBeRebound(request, Caller.PLAIN)).isEqualTo(foreign);
-        assertThat(console.mayBeRebound(request, Caller.ANONYMOUS))
+        assertThat(console.mayBeRebound(request, Caller.PLAIN, UserCheck.NONE)).isEqualTo(foreign);
+        assertThat(console.mayBeRebound(request, Caller.ANONYMOUS, UserCheck.NONE))
                 .as("over TLS")
                 .isFalse();
     }

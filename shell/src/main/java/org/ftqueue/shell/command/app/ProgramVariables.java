@@ -1,5 +1,7 @@
 package org.ftqueue.shell.command.app;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -12,6 +14,8 @@ import org.ftqueue.api.HostAndPort;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.ChildProcesses;
+import org.ftqueue.env.LocalUsers;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterReference;
 import org.ftqueue.shell.environment.TargetKind;
@@ -64,6 +68,7 @@ final class ProgramVariables {
                 "AWS_EC2_METADATA_DISABLED", "true",
                 "AWS_CONFIG_FILE", "/dev/null",
                 "AWS_SHARED_CREDENTIALS_FILE", "/dev/null"));
+        requiredSecret().ifPresent(secret -> variables.put("AWS_SESSION_TOKEN", secret.text()));
         variables.put("FTQ_URL_SECRET", URL_SECRET);
         variables.put("FTQ_APP_DIR", directory.toString());
         variables.put("FTQ_SCRIPT_DIR", beside.toString());
@@ -84,6 +89,15 @@ final class ProgramVariables {
                 .filter(any ->
                         shell.clusterDirectory().filter(TargetKind.RUN::isIn).isEmpty())
                 .map(any -> shell.cluster());
+    }
+
+    /** Dummy keys are enough where the system names the owner of a connection. */
+    private static Optional<UserSecret> requiredSecret() {
+        try {
+            return LocalUsers.namesOwners() ? Optional.empty() : UserSecret.read(UserSecret.file());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean isForeign(String name) {

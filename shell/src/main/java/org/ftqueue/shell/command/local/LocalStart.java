@@ -17,6 +17,7 @@ import org.ftqueue.config.AllowedUsers;
 import org.ftqueue.env.LocalUsers;
 import org.ftqueue.internal.cluster.Endpoints;
 import org.ftqueue.internal.cluster.NodeStatus;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.internal.worker.RelayAccess;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.offline.Restore;
@@ -132,8 +133,10 @@ final class LocalStart extends ShellCommand implements Trait.StartsTemporary {
                         .remark(node.id() + " is still catching up, so its counts of queues and items are incomplete"));
         StatusRemarks.transport(view, shell);
         StandingFaults.remark(cluster, shell);
-        if (!cluster.hasTls() && !LocalUsers.canCheck()) {
-            shell.output().remark("ftq: " + LocalUsers.UNCHECKED);
+        if (!cluster.hasTls() && !shell.output().format().isData() && !LocalUsers.namesOwners()) {
+            shell.output()
+                    .remark("secret: " + UserSecret.file()
+                            + " (on this system, curl, nc and SDKs send it in place of an access key)");
         }
         // The default directory holds the usual cluster, wherever its state came from.
         if (backup == null || path.equals(shell.environment().state().defaultCluster())) {

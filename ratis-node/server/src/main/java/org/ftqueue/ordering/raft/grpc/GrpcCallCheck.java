@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.raft.grpc;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -26,6 +27,9 @@ final class GrpcCallCheck implements ServerInterceptor {
     /** Present on a connection whose caller is not admitted. */
     static final Attributes.Key<Refusal> REFUSAL = Attributes.Key.create("ftq.refusal");
 
+    /** Present on a connection without TLS whose user is checked. */
+    static final Attributes.Key<User> USER = Attributes.Key.create("ftq.user");
+
     private static final Set<String> SERVED = Set.of(
             RaftServerProtocolServiceGrpc.getRequestVoteMethod().getFullMethodName(),
             RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod().getFullMethodName(),
@@ -41,6 +45,12 @@ final class GrpcCallCheck implements ServerInterceptor {
      * @param told completed when a call has been answered with the reason
      */
     record Refusal(String why, CompletableFuture<Void> told) {}
+
+    /** Checks the user of one connection. */
+    interface User {
+        /** Returns why the sender of a request is not served; empty if it is. Blocks, and throws if it cannot be checked now. */
+        Optional<String> refusal(Object request) throws IOException;
+    }
 
     GrpcCallCheck(RecipientCheck self) {
         this.self = self;
@@ -67,6 +77,7 @@ final class GrpcCallCheck implements ServerInterceptor {
 
     private <Q> ServerCall.Listener<Q> checkingEachRequest(ServerCall<Q, ?> call, ServerCall.Listener<Q> service) {
         String node = call.getAttributes().get(NODE);
+        User user = call.getAttributes().get(USER);
         return new SimpleForwardingServerCallListener<>(service) {
             private boolean refused;
 
@@ -76,6 +87,12 @@ final class GrpcCallCheck implements ServerInterceptor {
                     return;
                 }
                 try {
+                    Optional<String> stranger = user == null ? Optional.empty() : user.refusal(request);
+                    if (stranger.isPresent()) {
+                        refused = true;
+                        call.close(Status.UNAUTHENTICATED.withDescription(stranger.get()), new Metadata());
+                        return;
+                    }
                     if (node != null) {
                         PeerSecurity.requireSender(node, request);
                     }

@@ -3,12 +3,11 @@ package org.ftqueue.ordering.raft.grpc;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.cert.CertificateException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
@@ -27,10 +26,12 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNames
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
-import org.ftqueue.internal.env.UserRefusal;
+import org.ftqueue.internal.env.InputBudget;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Admission;
 import org.ftqueue.ordering.raft.rpc.Newcomers;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
+import org.ftqueue.ordering.raft.rpc.RequestHeader;
 import org.ftqueue.tls.Tls;
 
 /**
@@ -79,9 +80,6 @@ final class GrpcCallers implements InternalProtocolNegotiator.ProtocolNegotiator
         private final GrpcHttp2ConnectionHandler grpc;
         private final Future<?> deadline;
 
-        /** What a caller without TLS has sent while its user is checked; empty at other times. */
-        private final List<ByteBuf> held = new ArrayList<>();
-
         Negotiation(Channel channel, GrpcHttp2ConnectionHandler grpc) {
             this.channel = channel;
             this.grpc = grpc;
@@ -96,10 +94,6 @@ final class GrpcCallers implements InternalProtocolNegotiator.ProtocolNegotiator
                 bytes.release();
                 return;
             }
-            if (!held.isEmpty()) {
-                held.add(bytes);
-                return;
-            }
             if (tls.isPresent() && Tls.isHandshake(bytes.getUnsignedByte(bytes.readerIndex()))) {
                 SSLEngine engine = tls.get().serverEngine(true);
                 SSLParameters parameters = engine.getSSLParameters();
@@ -107,42 +101,24 @@ final class GrpcCallers implements InternalProtocolNegotiator.ProtocolNegotiator
                 engine.setSSLParameters(parameters);
                 channel.pipeline().addFirst(new SslHandler(engine));
             } else if (tls.map(Tls::isOptional).orElse(true)) {
-                checkUser(bytes);
-                return;
+                beginPlain();
             } else {
                 refuse(PeerSecurity.NO_TLS);
             }
             channel.pipeline().fireChannelRead(bytes);
         }
 
-        /** Reads no more until the verdict, except what the system has buffered of a caller that hangs up. */
-        private void checkUser(ByteBuf first) {
-            held.add(first);
-            channel.config().setAutoRead(false);
-            Future<?> unused = security.users()
-                    .check(channel.localAddress(), channel.remoteAddress())
-                    .whenCompleteAsync(
-                            (verdict, failure) -> {
-                                if (failure == null && channel.isOpen()) {
-                                    beginPlain(verdict);
-                                } else {
-                                    held.forEach(ByteBuf::release);
-                                    close();
-                                }
-                            },
-                            channel.eventLoop());
-        }
-
-        private void beginPlain(Optional<UserRefusal> verdict) {
-            if (verdict.isPresent()) {
-                tell(verdict.get().announce());
-            } else {
+        /** The proof of the caller's user comes with its first request. Until then, the bytes count as an unfinished message. */
+        private void beginPlain() {
+            UserCheck user = security.userOf(channel.localAddress(), channel.remoteAddress());
+            if (user.equals(UserCheck.NONE)) {
                 endProof();
                 beginGrpc(Attributes.newBuilder());
+                return;
             }
-            held.forEach(channel.pipeline()::fireChannelRead);
-            channel.pipeline().fireChannelReadComplete();
-            channel.config().setAutoRead(true);
+            Unproved unproved = new Unproved(user, this);
+            channel.pipeline().addFirst(unproved);
+            beginGrpc(Attributes.newBuilder().set(GrpcCallCheck.USER, unproved));
         }
 
         /** Drops all other events, among them gRPC's signal to begin. */
@@ -204,6 +180,55 @@ final class GrpcCallers implements InternalProtocolNegotiator.ProtocolNegotiator
             ChannelHandlerContext first = channel.pipeline().firstContext();
             if (first != null) {
                 Future<?> unused = first.close();
+            }
+        }
+    }
+
+    /** Is in the pipeline of a connection without TLS until the caller's user is served. */
+    private static final class Unproved extends ChannelInboundHandlerAdapter implements GrpcCallCheck.User {
+        private final UserCheck user;
+        private final Negotiation connection;
+        private final InputBudget.Share input;
+        private final AtomicBoolean served = new AtomicBoolean();
+        private int receivedBytes;
+
+        Unproved(UserCheck user, Negotiation connection) {
+            this.user = user;
+            this.connection = connection;
+            this.input = InputBudget.ofProcess().open(why -> connection.close());
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            receivedBytes = Math.addExact(receivedBytes, ((ByteBuf) message).readableBytes());
+            input.received(receivedBytes);
+            context.fireChannelRead(message);
+        }
+
+        @Override
+        public void handlerRemoved(ChannelHandlerContext context) {
+            input.close();
+        }
+
+        @Override
+        public Optional<String> refusal(Object request) throws IOException {
+            if (served.get()) {
+                return Optional.empty();
+            }
+            Optional<String> refusal = PeerSecurity.awaitVerdict(user, RequestHeader.proof(request));
+            if (refusal.isPresent()) {
+                Future<?> unused = connection.closeAfter(REFUSED_MILLIS);
+            } else if (served.compareAndSet(false, true)) {
+                connection.endProof();
+                connection.channel.eventLoop().execute(this::leave);
+            }
+            return refusal;
+        }
+
+        /** A closed connection has no handlers any more. */
+        private void leave() {
+            if (connection.channel.pipeline().context(this) != null) {
+                connection.channel.pipeline().remove(this);
             }
         }
     }

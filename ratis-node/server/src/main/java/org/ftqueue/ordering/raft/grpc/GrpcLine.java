@@ -71,7 +71,7 @@ public final class GrpcLine implements PeerLine {
                     channel,
                     METHOD,
                     CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS),
-                    request);
+                    security.proved(request, peer));
         } catch (StatusRuntimeException e) {
             GrpcClientTls.report(security, peer, e);
             String address = peer.getAddress();

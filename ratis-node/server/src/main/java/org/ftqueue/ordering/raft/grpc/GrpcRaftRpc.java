@@ -20,6 +20,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.ftqueue.ordering.raft.guard.RatisBorder;
@@ -78,7 +79,8 @@ final class GrpcRaftRpc implements GrpcServices {
         RaftPeerId voter = recipient(request.getServerRequest());
         GrpcServicesImpl rpc = clients.to(voter);
         try {
-            return redial.call(rpc.getProxies(), voter, () -> rpc.requestVote(self.signed(request)));
+            return redial.call(
+                    rpc.getProxies(), voter, () -> rpc.requestVote(signed(request, request.getServerRequest())));
         } catch (StatusRuntimeException e) {
             GrpcClientTls.report(security, clients.peer(voter), e);
             throw e;
@@ -88,7 +90,12 @@ final class GrpcRaftRpc implements GrpcServices {
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return clients.to(recipient(request.getServerRequest())).startLeaderElection(self.signed(request));
+        return clients.to(recipient(request.getServerRequest()))
+                .startLeaderElection(signed(request, request.getServerRequest()));
+    }
+
+    private <M extends Message> M signed(M request, RaftRpcRequestProto header) {
+        return security.proved(self.signed(request), clients.peer(recipient(header)));
     }
 
     private static RaftPeerId recipient(RaftRpcRequestProto header) {
@@ -106,6 +113,12 @@ final class GrpcRaftRpc implements GrpcServices {
     }
 
     @Override
+    public void start() throws IOException {
+        security.opening();
+        services.start();
+    }
+
+    @Override
     public void close() throws IOException {
         try {
             services.close();
@@ -115,11 +128,6 @@ final class GrpcRaftRpc implements GrpcServices {
     }
 
     // ---- forwarded unchanged
-
-    @Override
-    public void start() throws IOException {
-        services.start();
-    }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {

@@ -180,7 +180,9 @@ public final class GrpcRpc implements RpcType {
                     eviction.read(request.getSerializedSize());
                     throttle.sent(request.getSerializedSize(), clock.monotonicNanos());
                 }
-                return self.signed(border.beforeSending(request));
+                return security.proved(
+                        self.signed(border.beforeSending(request)),
+                        getFollower().getPeer());
             }
 
             @Override
@@ -195,7 +197,8 @@ public final class GrpcRpc implements RpcType {
                     @Override
                     public InstallSnapshotRequestProto next() {
                         try {
-                            return self.signed(parts.next());
+                            return security.proved(
+                                    self.signed(parts.next()), getFollower().getPeer());
                         } catch (IOException e) {
                             throw new UncheckedIOException(e);
                         }

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.ftqueue.internal.env.InputBudget;
@@ -38,6 +39,9 @@ public final class Frames {
     /** One of the {@link PeerMessages}. */
     public static final int MESSAGE = 7;
 
+    /** The optional first call without TLS: a proof of the user's secret. An older node refuses it, and goes on. */
+    public static final int HELLO = 8;
+
     /** Entries that go together take 4 MiB at most, a part of a snapshot one. */
     public static final int MAX_BYTES = 16 << 20;
 
@@ -50,6 +54,9 @@ public final class Frames {
 
     /** Of the last long frame, for the next one. Who only keeps a connection open must not keep memory that others need. */
     private SoftReference<byte[]> longContent = new SoftReference<>(null);
+
+    /** The answer to a hello has not been read yet. */
+    private boolean greeted;
 
     /** @param content valid until the next one is read */
     public record Frame(int kind, ByteBuffer content) {
@@ -94,6 +101,21 @@ public final class Frames {
         frame.flush();
     }
 
+    /** Sends a hello without waiting; {@link #read} skips the answer, unless that is {@link #NOT_ADMITTED}. */
+    void greet(String proof) throws IOException {
+        write(HELLO, proof);
+        greeted = true;
+    }
+
+    /** Waits for the beginning of the first frame, and reads it if it is a hello. Returns its proof. */
+    Optional<String> readHello() throws IOException {
+        in.mark(HEADER_BYTES);
+        int length = in.readInt();
+        boolean hello = length > 0 && length <= BUFFER_BYTES && in.readUnsignedByte() == HELLO;
+        in.reset();
+        return hello ? Optional.of(read().text()) : Optional.empty();
+    }
+
     public void refuse(String why) throws IOException {
         write(REFUSAL, why);
     }
@@ -119,6 +141,13 @@ public final class Frames {
      * @throws StrangerException if the other side is no node
      */
     public Frame read() throws IOException {
+        Frame frame = next();
+        boolean skipped = greeted && frame.kind() != NOT_ADMITTED;
+        greeted = false;
+        return skipped ? next() : frame;
+    }
+
+    private Frame next() throws IOException {
         int length = in.readInt();
         if (length < 1 || length > MAX_BYTES) {
             throw new StrangerException(length);

@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.SequenceInputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
@@ -20,9 +21,10 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.ftqueue.api.HostAndPort;
 import org.ftqueue.env.LocalUsers;
 import org.ftqueue.env.TlsStreams;
-import org.ftqueue.internal.env.UserRefusal;
+import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Admission;
 import org.ftqueue.internal.tls.Caller;
 import org.ftqueue.tls.Tls;
@@ -42,6 +44,7 @@ public final class PeerSecurity {
 
     private final Optional<Tls> tls;
     private final LocalUsers users;
+    private volatile LocalUsers.Port port;
 
     /** Of the connections over TLS. Sockets do not tell when they close, so those are removed when the next one comes. */
     private final Map<Admission.Ticket, BooleanSupplier> tickets = new ConcurrentHashMap<>();
@@ -84,6 +87,7 @@ public final class PeerSecurity {
     public PeerSecurity(Optional<Tls> tls, LocalUsers users) {
         this.tls = tls;
         this.users = users;
+        this.port = users.opening();
     }
 
     /** For a Raft server that talks to the others in this way. */
@@ -111,6 +115,16 @@ public final class PeerSecurity {
 
     // ---- called
 
+    /** To be called just before the Raft port is bound. */
+    public void opening() {
+        port = users.opening();
+    }
+
+    /** Returns the check of the user of a connection without TLS. */
+    public UserCheck userOf(SocketAddress local, SocketAddress remote) {
+        return port.check(local, remote);
+    }
+
     /**
      * Finds out who has called.
      *
@@ -137,17 +151,26 @@ public final class PeerSecurity {
     }
 
     private Admitted plain(Socket caller, Frames frames) throws IOException {
-        Optional<UserRefusal> refusal;
+        if (users.checks()) {
+            Optional<String> proof = frames.readHello();
+            Optional<String> refusal = awaitVerdict(
+                    userOf(caller.getLocalSocketAddress(), caller.getRemoteSocketAddress()), proof.orElse(""));
+            if (refusal.isPresent()) {
+                throw tell(frames, refusal.get());
+            } else if (proof.isPresent()) {
+                frames.write(Frames.HELLO, "");
+            }
+        }
+        return new Admitted(frames, Optional.empty());
+    }
+
+    /** Returns {@link UserCheck#refusal}, and throws where that fails. Blocks. */
+    public static Optional<String> awaitVerdict(UserCheck user, String proof) throws IOException {
         try {
-            refusal = users.check(caller.getLocalSocketAddress(), caller.getRemoteSocketAddress())
-                    .join();
+            return user.refusal(proof).join();
         } catch (CompletionException e) {
             throw new IOException("the caller's user cannot be checked", e);
         }
-        if (refusal.isPresent()) {
-            throw tell(frames, refusal.get().announce());
-        }
-        return new Admitted(frames, Optional.empty());
     }
 
     private Admitted secured(Socket caller, ByteArrayInputStream read) throws IOException {
@@ -219,7 +242,7 @@ public final class PeerSecurity {
         SocketChannel channel = PeerAddress.connect(address, withinMillis);
         try {
             if (tls.isEmpty()) {
-                return new Link(channel, new Frames(channel.socket()), false);
+                return greeted(channel);
             }
             Socket socket = channel.socket();
             TlsStreams secured = TlsStreams.toNode(tls.get(), socket.getInputStream(), socket.getOutputStream());
@@ -236,8 +259,7 @@ public final class PeerSecurity {
             }
             Optional<CertificateException> distrust = find(e, CertificateException.class);
             if (distrust.isEmpty() && tls.get().isOptional()) {
-                SocketChannel plain = PeerAddress.connect(address, withinMillis);
-                return new Link(plain, new Frames(plain.socket()), false);
+                return greeted(PeerAddress.connect(address, withinMillis));
             }
             String why = distrust.map(Throwable::getMessage)
                     .orElse("there is no TLS handshake with it, " + e.getMessage()
@@ -245,6 +267,33 @@ public final class PeerSecurity {
             tls.get().report("node " + peer + " at " + address + ": " + why);
             throw new IOException(address + ": " + why, e);
         }
+    }
+
+    private Link greeted(SocketChannel plain) throws IOException {
+        try {
+            Frames frames = new Frames(plain.socket());
+            Optional<String> proof = users.proofFor((InetSocketAddress) plain.getRemoteAddress());
+            if (proof.isPresent()) {
+                frames.greet(proof.get());
+            }
+            return new Link(plain, frames, false);
+        } catch (IOException e) {
+            plain.close();
+            throw e;
+        }
+    }
+
+    /** Returns a request with the proof of this node's user, for gRPC: Ratis lets a connection send no hello. May ask the name service. */
+    public <M extends Message> M proved(M request, RaftPeer to) {
+        if (!users.checks()) {
+            return request;
+        }
+        HostAndPort named = HostAndPort.parse(to.getAddress());
+        return Optional.of(new InetSocketAddress(named.host(), named.port()))
+                .filter(address -> !address.isUnresolved())
+                .flatMap(users::proofFor)
+                .map(proof -> RequestHeader.withProof(request, proof))
+                .orElse(request);
     }
 
     /** Returns whether calls to this node use TLS. In the mode {@code optional} it connects to find out, and so it can block and fail. */

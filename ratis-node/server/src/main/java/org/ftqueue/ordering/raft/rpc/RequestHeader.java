@@ -30,6 +30,9 @@ public final class RequestHeader {
     /** A header with this field is a whole request: one of the {@link PeerMessages}. */
     private static final int MESSAGE = 1_002;
 
+    /** A proof of the secret of the sender's user. */
+    private static final int PROOF = 1_020;
+
     /** The terms that a leader has applied; see {@link ForkGuard}. */
     private static final int TERMS = 1_010;
 
@@ -92,13 +95,30 @@ public final class RequestHeader {
         return kind(message).map(kind -> kind.headerOf(message));
     }
 
-    @SuppressWarnings("unchecked")
     static <M extends Message> M withClusterId(M request, UUID id) {
         ByteBuffer bytes = ByteBuffer.allocate(CLUSTER_ID_BYTES)
                 .putLong(id.getMostSignificantBits())
                 .putLong(id.getLeastSignificantBits());
+        return withField(request, CLUSTER_ID, ByteString.copyFrom(bytes.flip()));
+    }
+
+    static <M extends Message> M withProof(M request, String proof) {
+        return withField(request, PROOF, ByteString.copyFromUtf8(proof));
+    }
+
+    /** Returns what {@link #withProof} added; no characters if there is nothing. */
+    public static String proof(Object request) {
+        return of(request).stream()
+                .flatMap(header -> header.getUnknownFields().getField(PROOF).getLengthDelimitedList().stream())
+                .map(ByteString::toStringUtf8)
+                .findFirst()
+                .orElse("");
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <M extends Message> M withField(M request, int field, ByteString content) {
         Kind<?> kind = kind(request).orElseThrow();
-        return (M) kind.with(request, with(kind.headerOf(request), CLUSTER_ID, ByteString.copyFrom(bytes.flip())));
+        return (M) kind.with(request, with(kind.headerOf(request), field, content));
     }
 
     private static RaftRpcRequestProto with(RaftRpcRequestProto header, int field, ByteString content) {

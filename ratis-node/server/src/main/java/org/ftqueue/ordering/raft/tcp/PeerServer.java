@@ -85,6 +85,7 @@ final class PeerServer {
         ServerSocket socket = new ServerSocket();
         socket.setReuseAddress(true);
         try {
+            security.opening();
             socket.bind(address);
         } catch (IOException e) {
             socket.close();

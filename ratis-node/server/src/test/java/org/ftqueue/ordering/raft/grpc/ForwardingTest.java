@@ -11,6 +11,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LeaderState;
 import org.ftqueue.ordering.raft.rpc.GuardedServer;
 import org.ftqueue.ordering.raft.rpc.PeerCalls;
+import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -75,7 +77,7 @@ class ForwardingTest {
     void theGrpcServicesChangeOnlyElectionsAndConnections() throws Exception {
         assertForwards(
                 GrpcServices.class,
-                services -> new GrpcRaftRpc(services, null, null, null, null, null),
+                services -> new GrpcRaftRpc(services, null, null, null, null, new PeerSecurity(Optional.empty())),
                 Set.of("requestVote", "startLeaderElection", "addRaftPeers", "close"));
     }
 
