@@ -81,7 +81,6 @@ class ContextTest(unittest.TestCase):
 
     def test_a_remembered_context_has_its_members_and_only_their_cluster_will_do(self):
         cluster_id = uuid.uuid4()
-        (self.state / "clusters").write_text("prod\tprod\n")
         (self.state / "contexts/prod.context").write_text(
             f"ftq-context: 1\ncluster: prod\naddresses: a:1\ncluster-id: {cluster_id}\nreachable: a:1, b:2\n"
         )

@@ -1,7 +1,5 @@
 """Where `connect` finds the cluster."""
 
-import hashlib
-import json
 import os
 import re
 import tempfile
@@ -10,8 +8,14 @@ import uuid
 from pathlib import Path
 from unittest import mock
 
+from ftqueue._connection import _user
 from ftqueue._connection._settings import resolve, split_address
 from tests import REPOSITORY, SOURCE
+
+RESOURCES = REPOSITORY / "ratis-node/client/src/test/resources"
+LOCAL = (RESOURCES / "format-1-local.context").read_text()
+#: As in Java's UserSecretTest.
+PROOF = "ftqproof_1800000000000_88135a6414c05527d2dfb020f7063c5562964dafb66160fd2cfa00f6ee163c06"
 
 
 class SettingsTest(unittest.TestCase):
@@ -25,59 +29,46 @@ class SettingsTest(unittest.TestCase):
         variables.start()
         self.addCleanup(variables.stop)
 
-    def start_local_cluster(self, directory):
-        (directory / "founded").touch()
-        (self.state / "current").write_text(f"{directory}\n")
+    def start_local_cluster(self, text):
+        (self.state / "contexts").mkdir(exist_ok=True)
+        (self.state / "contexts/mine.context").write_text(text)
+        (self.state / "current").write_text("mine\n")
 
     def test_the_argument_comes_before_the_variable_and_that_before_the_current_cluster(self):
         self.assertRaisesRegex(ValueError, "no cluster is chosen", resolve)
-        for not_local in ("prod", "a:1, b:2", self.home):
-            (self.state / "current").write_text(f"{not_local}\n")
-            self.assertRaisesRegex(ValueError, "only one that 'ftq local' has started; set FTQ_CONTEXT", resolve)
+        self.start_local_cluster(LOCAL.replace("local: true", ""))
+        self.assertRaisesRegex(ValueError, "only one that 'ftq local' has started; set FTQ_CONTEXT", resolve)
+        (self.state / "current").write_text(f"{self.home}\n")
+        self.assertRaisesRegex(ValueError, "run 'ftq use' of 0.11.0 once", resolve)
         os.environ["FTQ_CONNECT"] = " c:3;[::1]:4\r\n"
         self.assertEqual(resolve().addresses, ["c:3", "[::1]:4"])
         self.assertEqual(resolve(["d:5", "d:5"]).addresses, ["d:5"])
         self.assertEqual(split_address("[::1]:4"), ("::1", 4))
 
-    def test_the_directory_of_a_local_cluster_gives_its_nodes_and_its_id(self):
-        cluster, cluster_id = self.home / "my #1, it's", uuid.uuid4()
-        (cluster / "data/n1").mkdir(parents=True)
-        (cluster / "data/n1/node.json").write_text(json.dumps({"clusterId": str(cluster_id)}))
-        self.start_local_cluster(cluster)
-        data = "data: '" + str(cluster / "data").replace("'", "''") + "'\n"
-        nodes = "nodes:\n  - {id: n1, host: '::1', binary: 7201}\n  - id: n2 # - {binary: 1}\n    binary: 7202\n"
-        for encoding in ("utf-8", "utf-8-sig", "utf-16"):
-            (cluster / "cluster.yaml").write_text(data + nodes, encoding, newline="\r\n")
-            self.assertEqual((resolve().addresses, resolve().cluster_id), (["[::1]:7201", "127.0.0.1:7202"], cluster_id))
-        (cluster / "cluster.yaml").write_bytes((REPOSITORY / "conf/raft-3.yaml").read_bytes())
-        self.assertEqual(resolve().addresses, [f"127.0.0.1:720{i}" for i in (1, 2, 3)])
+    def test_the_context_of_a_local_cluster_gives_its_nodes_and_its_id(self):
+        self.start_local_cluster(LOCAL)
+        self.assertEqual(resolve().addresses, ["127.0.0.1:7201", "127.0.0.1:7202"])
+        self.assertEqual(resolve().cluster_id, uuid.UUID(int=(1 << 64) + 2))
 
-    def test_a_file_that_ftq_has_not_resolved_is_read_rightly_or_refused(self):
-        self.start_local_cluster(self.home)
-        cases = (REPOSITORY / "ratis-node/client/src/test/resources/cluster-files.txt").read_text().split("\n== ")[1:]
-        self.assertTrue(cases)
-        for expected, text in (case.split("\n", 1) for case in cases):
-            (self.home / "cluster.yaml").write_text(text)
-            with self.subTest(text):
-                if expected == "refused":
-                    self.assertRaisesRegex(ValueError, "has not resolved .* run 'ftq use ", resolve)
-                else:
-                    self.assertEqual(resolve().addresses, expected.split(","))
+    def test_an_empty_variable_is_refused_unless_something_else_names_the_cluster(self):
+        self.start_local_cluster(LOCAL)
+        for variable in ("FTQ_CONTEXT", "FTQ_CONNECT"):
+            os.environ[variable] = " "
+            self.assertRaisesRegex(ValueError, f"{variable} is empty", resolve)
+        self.assertEqual(resolve("h:1").addresses, ["h:1"])
+        os.environ["FTQ_CONTEXT"] = "mine"
+        self.assertEqual(len(resolve().addresses), 2)
 
-    def test_what_ftq_has_resolved_counts_until_the_file_changes(self):
-        file, text = self.home / "cluster.yaml", b"nodes: [{host: &h 127.0.0.2, binary: 7201}]"
-        file.write_bytes(text)
-        self.start_local_cluster(self.home)
-        (self.state / "resolved").write_text(
-            f"file\t{file}\nsha256\t{hashlib.sha256(text).hexdigest()}\naddresses\t127.0.0.2:7201\n"
-        )
-        self.assertEqual(resolve().addresses, ["127.0.0.2:7201"])
-        file.write_bytes(text.replace(b"7201", b"7202"))
-        self.assertRaisesRegex(ValueError, "has not resolved", resolve)
+    def test_only_a_node_on_loopback_gets_a_proof_of_the_secret(self):
+        self.assertEqual(_user.proof("127.0.0.1", 7201), "")
+        (self.state / "secret").write_bytes((RESOURCES / "format-1.secret").read_bytes())
+        with mock.patch("time.clock_gettime_ns", return_value=1_800_000_000 * 10**9):
+            for host in ("127.0.0.1", "::ffff:127.0.0.1"):
+                self.assertEqual(_user.proof(host, 7201), PROOF)
+        self.assertEqual(_user.proof("192.0.2.1", 7201), "")
 
     def test_a_sequencer_group_is_named_as_the_cause(self):
-        (self.home / "group.yaml").touch()
-        self.start_local_cluster(self.home)
+        self.start_local_cluster(LOCAL.replace("127.0.0.1", "udp://127.0.0.1"))
         self.assertRaisesRegex(ValueError, "sequencer group, which Python does not support; choose", resolve)
 
     def test_wrong_settings_say_what_is_right_and_show_no_secret(self):

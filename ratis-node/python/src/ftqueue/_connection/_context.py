@@ -11,18 +11,22 @@ MARK = "ftq-context:"
 _MAX_BYTES = 1 << 16
 _BEGIN = "-----BEGIN "
 _FILES = ("certificate-file", "private-key-file", "authority-file", "access-key-file")
-_REMEMBERED_ONLY = (*_FILES, "cluster-id", "members", "reachable")
+_REMEMBERED_ONLY = (*_FILES, "cluster-id", "members", "reachable", "directory", "local")
 _KEYS = ("ftq-context", "cluster", "identity", "addresses", "access-key", *_REMEMBERED_ONLY)
 
 
 @dataclass(frozen=True, repr=False)
 class Context:
-    """`credentials` are arguments of `Tls`. ftq has learned `members` from the cluster with `cluster_id`."""
+    """`credentials` are arguments of `Tls`. ftq has learned `members` from the cluster with `cluster_id`.
+
+    `local` says that `ftq local` has started the cluster. Another one may use its ports while it is stopped.
+    """
 
     addresses: str
     credentials: dict[str, str]
     members: str = ""
     cluster_id: UUID | None = None
+    local: bool = False
 
 
 def read(path: str, remembered: bool = False) -> Context:
@@ -68,7 +72,7 @@ def _parse(name: str, text: str, file: str, remembered: bool) -> Context:
         credentials = {"certificate": file or pem}
     credentials = {key: value for key, value in (credentials | {"cluster_name": values.get("cluster", "")}).items() if value}
     cluster_id = UUID(values["cluster-id"]) if values.get("cluster-id") else None
-    return Context(values["addresses"], credentials, values.get("reachable", ""), cluster_id)
+    return Context(values["addresses"], credentials, values.get("reachable", ""), cluster_id, bool(values.get("local")))
 
 
 def _fault(values: dict[str, str], pem: str) -> str | None:
@@ -80,7 +84,10 @@ def _fault(values: dict[str, str], pem: str) -> str | None:
     if MARK in pem:
         return "has the line 'ftq-context:' twice; a file holds one context"
     if not values.get("addresses"):
-        return "has no addresses" + again
+        return "has no addresses" + ("; 'ftq use' with its name says why" if values.get("directory") else again)
+    if values["addresses"].startswith("udp://"):
+        remedy = "choose a Raft cluster with 'ftq use', or start one with 'ftq local start'"
+        return f"is a sequencer group, which Python does not support; {remedy}"
     if not pem and (key or values.get("identity")):
         return "has no certificate" + again
     if pem and not key and "PRIVATE KEY-----" not in pem:

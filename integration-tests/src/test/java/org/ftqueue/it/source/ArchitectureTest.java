@@ -77,7 +77,7 @@ class ArchitectureTest {
                     internal.env: api tls internal.tls
                     internal.wire: api internal.cluster internal.queue internal.text
                     internal.udp: api internal.env internal.wire
-                    internal.discovery: client tls internal.text internal.tls
+                    internal.discovery: client tls internal.env internal.tls
                     internal.connection: api client tls internal internal.cluster internal.env internal.queue internal.tls
                       internal.udp internal.wire
                     internal.chat: api client internal.connection internal.env internal.wire

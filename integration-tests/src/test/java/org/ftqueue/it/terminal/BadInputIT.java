@@ -193,7 +193,7 @@ class BadInputIT {
                 .isEqualTo(new Ended(
                         7,
                         "",
-                        "ftq: " + current + " does not name a directory; 'ftq local start' rewrites it, or remove"
+                        "ftq: " + current + " does not name a context; 'ftq local start' rewrites it, or remove"
                                 + " it\n"));
         Files.writeString(current, "/nowhere\n");
         assertThat(unconnected.run("queue", "list"))

@@ -5,11 +5,8 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -37,7 +34,7 @@ public final class RecordedHome implements AutoCloseable {
     private static final Pattern PORT =
             Pattern.compile("(\\b(?:raft|binary|grpc|line|http|sqs): |127\\.0\\.0\\.1:)(\\d+)");
     private static final Pattern WITH_PLACES =
-            Pattern.compile("cluster\\.yaml|hosts\\.txt|.*\\.context|current|clusters|resolved");
+            Pattern.compile("cluster\\.yaml|hosts\\.txt|.*\\.context|current|clusters");
 
     private final Path directory;
     private final Map<String, Integer> ports = new HashMap<>();
@@ -45,13 +42,12 @@ public final class RecordedHome implements AutoCloseable {
     private final InProcessFtq ftq;
 
     /** Unpacks it into an empty directory. */
-    public RecordedHome(Path release, Path directory) throws IOException, NoSuchAlgorithmException {
+    public RecordedHome(Path release, Path directory) throws IOException {
         this.directory = directory;
         this.ftq = new InProcessFtq(user());
         try (FileSystem home = FileSystems.newFileSystem(release.resolve("home.zip"))) {
             FileTree.copy(home.getPath("/"), directory);
         }
-        String recordedChecksum = checksumOfLocalCluster();
         try (Stream<Path> tree = Files.walk(directory)) {
             for (Path file : tree.toList()) {
                 if (Files.isRegularFile(file)
@@ -60,8 +56,6 @@ public final class RecordedHome implements AutoCloseable {
                 }
             }
         }
-        Path resolved = user().state().resolve("resolved");
-        Files.writeString(resolved, Files.readString(resolved).replace(recordedChecksum, checksumOfLocalCluster()));
     }
 
     /** Returns the releases that have left one; with small counts, only the last. */
@@ -69,11 +63,6 @@ public final class RecordedHome implements AutoCloseable {
         List<Path> all =
                 Releases.files("home.zip").stream().map(Path::getParent).toList();
         return all.stream().skip(Tier.sized(all.size() - 1, 0));
-    }
-
-    private String checksumOfLocalCluster() throws IOException, NoSuchAlgorithmException {
-        byte[] config = Files.readAllBytes(directory.resolve(LOCAL).resolve("cluster.yaml"));
-        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(config));
     }
 
     /** Replaces the recorded path and ports in a file. */

@@ -56,6 +56,9 @@ class RecordedHomeIT {
         try (RecordedHome home = new RecordedHome(release, files)) {
             home.start(RecordedHome.LOCAL);
 
+            assertThat(home.ftq().done("use")).containsSubsequence("prod\tno", "prod-shop\tno", "local\tyes");
+            assertThat(home.user().state().toFile().list()).contains("recent").doesNotContain("clusters", "resolved");
+
             assertThat(pop(home.user())).isEqualTo("local");
             home.ftq().done("queue", "push", "shop.mail", "for Python");
             assertThat(popInPython(home.user())).contains("for Python");

@@ -82,7 +82,7 @@ record FtqProperties(
             for (String property : given.keySet()) {
                 // A variable that is in effect keeps its name.
                 String value = environment.get(variable(property));
-                if (value == null || value.isBlank() || !value.equals(variables.get(variable(property)))) {
+                if (value == null || !value.equals(variables.get(variable(property)))) {
                     message = message.replace(variable(property), property);
                 }
             }

@@ -44,6 +44,8 @@ import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -361,6 +363,22 @@ class StarterTest {
         bare.withPropertyValues("ftqueue.connect=127.0.0.1:1", "ftqueue.context=prod")
                 .run(context -> assertThat(context.getStartupFailure())
                         .hasStackTraceContaining("both ftqueue.connect and ftqueue.context are set"));
+    }
+
+    @Test
+    void anEmptyVariableIsRefusedUnlessAPropertyNamesTheCluster() {
+        Map<String, String> variables = Map.of("FTQ_CONTEXT", "");
+
+        assertThatThrownBy(() -> properties(Map.of()).clientOptions(variables))
+                .hasMessageContaining("FTQ_CONTEXT is empty");
+        assertThat(properties(Map.of("ftqueue.connect", "h:1"))
+                        .clientOptions(variables)
+                        .nodes())
+                .hasToString("[h:1]");
+    }
+
+    private static FtqProperties properties(Map<String, String> values) {
+        return new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("ftqueue", FtqProperties.class);
     }
 
     static class Hidden implements Cloneable {

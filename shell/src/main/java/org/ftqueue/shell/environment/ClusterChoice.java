@@ -15,6 +15,7 @@ import org.ftqueue.config.HomePath;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.Overrides;
 import org.ftqueue.config.TlsConfig;
+import org.ftqueue.internal.discovery.ClusterDiscovery;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.node.NodeIdentity;
@@ -40,7 +41,7 @@ public record ClusterChoice(
         Optional<ClusterConfig> config,
         boolean allMembers,
         Optional<String> title,
-        Optional<Context> context) {
+        Optional<ContextFile> context) {
 
     /** In the order in which they are asked. */
     public enum Source {
@@ -69,10 +70,10 @@ public record ClusterChoice(
     /** Is in the directory of a cluster that {@code ftq local start} made, once a leader has served, and in that of a local group. */
     public static final String FOUNDED_FILE = "founded";
 
-    public static final String VARIABLE = "FTQ_CONNECT";
+    public static final String VARIABLE = ClusterDiscovery.CONNECT;
 
     /** Holds the name of a remembered context, the path of a context file, or its text. */
-    public static final String CONTEXT_VARIABLE = "FTQ_CONTEXT";
+    public static final String CONTEXT_VARIABLE = ClusterDiscovery.CONTEXT;
 
     /** Names the file with the user's certificate, or holds its PEM text; so do the next two. */
     public static final String CERTIFICATE_VARIABLE = "FTQ_CERTIFICATE";
@@ -123,33 +124,68 @@ public record ClusterChoice(
             return ofAddresses(source, source.words(), reference.text());
         }
         KnownContexts known = environment.state().contexts();
-        files.add(known.file());
         Optional<Path> directory = reference.directory(environment);
-        if (directory.isPresent()) {
-            return ofDirectory(source, directory.get(), source.words(), files)
-                    .calledAsKnown(directory.get(), environment);
+        if (directory.isEmpty()) {
+            files.add(known.folder());
+            ContextFile context = reference.context(environment);
+            context.file().ifPresent(files::add);
+            return of(source, context);
         }
-        Optional<String> name = reference.place(environment).flatMap(ClusterPlace::context);
-        name.map(known::fileOf).ifPresent(files::add);
-        return of(source, name.map(known::read).orElseGet(() -> Context.given(reference, environment, files)));
+        ClusterChoice choice = ofDirectory(source, directory.get(), source.words(), files);
+        // Two clusters may have the same name, and two directories too, so that of the context counts.
+        Optional<String> name = known.refresh(directory.get(), () -> choice);
+        files.add(name.map(known::fileOf).orElse(known.folder()));
+        return name.map(choice::called).orElse(choice);
     }
 
-    /**
-     * Returns the cluster of a directory or a remembered context. Reads files.
-     *
-     * @param name of the place, as a failure has it
-     */
-    public static ClusterChoice of(ClusterPlace place, String name, Environment environment) {
-        return place.directory()
-                .map(directory -> ofDirectory(Source.CURRENT, directory, name, new FileVersions()))
-                .orElseGet(
-                        () -> of(Source.CURRENT, environment.state().contexts().read(place.text())));
+    /** Returns the cluster of a remembered context, or throws a {@link Failure}. Reads files. */
+    public static ClusterChoice of(String name, Environment environment) {
+        return of(new ClusterReference(Source.CONTEXT_OPTION, name), environment, new FileVersions());
     }
 
     /** Returns the cluster of a context, reached as its identity. Reads files. */
-    public static ClusterChoice of(Source source, Context context) {
-        Optional<String> title = context.name().or(() -> context.content().get(ContextFile.Key.CLUSTER));
-        return new ClusterChoice(source, context.nodes(), Optional.empty(), false, title, Optional.of(context));
+    public static ClusterChoice of(Source source, ContextFile context) {
+        Optional<String> title = context.name().or(() -> context.get(ContextFile.Key.CLUSTER));
+        try {
+            return new ClusterChoice(source, context.nodes(), Optional.empty(), false, title, Optional.of(context));
+        } catch (IOException e) {
+            throw Failure.configuration(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the context by which libraries reach this cluster, which was read from the directory. */
+    ContextFile contextOf(Path directory) {
+        NodeAddress first = nodes.get(0);
+        ContextFile reached = located(ContextFile.of(nodes), directory)
+                .with(
+                        ContextFile.Key.CLUSTER_ID,
+                        first.clusterId().map(UUID::toString).orElse(""));
+        return first.tls()
+                .map(Tls::files)
+                .map(own -> new Credentials(
+                                own.certificate().path(),
+                                Optional.empty(),
+                                own.key().flatMap(PemSource::path),
+                                own.authority().flatMap(PemSource::path),
+                                Optional.empty())
+                        .namedIn(reached))
+                .orElse(reached);
+    }
+
+    static ContextFile located(ContextFile context, Path directory) {
+        return context.with(
+                        ContextFile.Key.DIRECTORY,
+                        KnownContexts.canonical(directory).toString())
+                .with(ContextFile.Key.LOCAL, Files.exists(directory.resolve(FOUNDED_FILE)) ? "true" : "");
+    }
+
+    /**
+     * Returns the cluster or group in a directory, or throws a {@link Failure}. Reads files.
+     *
+     * @param name of the directory, as a failure has it
+     */
+    public static ClusterChoice ofDirectory(Path directory, String name) {
+        return ofDirectory(Source.DIR_OPTION, directory, name, new FileVersions());
     }
 
     private static ClusterChoice ofAddresses(Source source, String name, String text) {
@@ -241,7 +277,7 @@ public record ClusterChoice(
         }
         Optional<String> name = options.clusterName()
                 .or(() -> variable(CLUSTER_NAME_VARIABLE, environment))
-                .or(() -> context.flatMap(given -> given.content().get(ContextFile.Key.CLUSTER)));
+                .or(() -> context.flatMap(given -> given.get(ContextFile.Key.CLUSTER)));
         if (key.isPresent()) {
             TlsFiles trusted = files.or(
                             () -> authority.map(ca -> TlsFiles.of(ca).withAuthority(ca)))
@@ -320,16 +356,6 @@ public record ClusterChoice(
 
     private ClusterChoice called(String name) {
         return new ClusterChoice(source, nodes, config, allMembers, Optional.of(name), context);
-    }
-
-    /** Two clusters may have the same name, and two directories too. */
-    private ClusterChoice calledAsKnown(Path directory, Environment environment) {
-        return environment
-                .state()
-                .contexts()
-                .at(ClusterPlace.of(directory))
-                .map(known -> called(known.name()))
-                .orElse(this);
     }
 
     public static ClusterChoice ofConfig(Source source, ClusterConfig config) {

@@ -1,15 +1,19 @@
 package org.ftqueue.shell.environment;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.ftqueue.internal.discovery.ClusterDiscovery;
 import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.tls.Secrets;
 import org.ftqueue.shell.environment.ClusterChoice.Source;
-import org.ftqueue.shell.environment.KnownContexts.Known;
 
 /**
  * Names the cluster of a command, before any of the cluster's files is read.
  *
- * @param text the value of the option or variable, or the {@linkplain ClusterPlace place} of the current context; may hold a secret
+ * @param text the value of the option or variable, the name of the current context, or the directory of a temporary cluster; may hold a
+ *     secret
  */
 public record ClusterReference(Source source, String text) {
 
@@ -17,7 +21,7 @@ public record ClusterReference(Source source, String text) {
      * Returns the first of {@code --connect}, {@code --dir}, {@code --context}, the two variables and the current context; empty if none
      * of them names a cluster.
      *
-     * @throws Failure if the variables decide, and both are set
+     * @throws Failure if the variables decide, and both are set or one is empty
      */
     public static Optional<ClusterReference> find(ClusterOptions options, Environment environment) {
         if (options.connect().isPresent()) {
@@ -31,14 +35,24 @@ public record ClusterReference(Source source, String text) {
             }
             return named(Source.CONTEXT_OPTION, options.context().get());
         } else if (!variableDecides(environment)) {
-            return environment.state().current().flatMap(place -> named(Source.CURRENT, place.text()));
+            StateDirectory state = environment.state();
+            return state.temporary()
+                    .map(Path::toString)
+                    .or(state::current)
+                    .flatMap(text -> named(Source.CURRENT, text));
         }
-        String addresses = variable(ClusterChoice.VARIABLE, environment);
-        String context = variable(ClusterChoice.CONTEXT_VARIABLE, environment);
-        if (!addresses.isEmpty() && !context.isEmpty()) {
-            throw Failure.configuration("both FTQ_CONNECT and FTQ_CONTEXT are set; unset one of them");
+        try {
+            String variable = rules(environment).decidingVariable().orElseThrow();
+            return named(
+                    variable.equals(ClusterChoice.VARIABLE) ? Source.CONNECT_VARIABLE : Source.CONTEXT_VARIABLE,
+                    environment.variables().getOrDefault(variable, "").strip());
+        } catch (IOException e) {
+            throw Failure.configuration(String.valueOf(e.getMessage()));
         }
-        return context.isEmpty() ? named(Source.CONNECT_VARIABLE, addresses) : named(Source.CONTEXT_VARIABLE, context);
+    }
+
+    private static ClusterDiscovery rules(Environment environment) {
+        return new ClusterDiscovery(environment.variables(), environment.state().path());
     }
 
     /** As {@link #find}, and throws a {@link Failure} if there is none. */
@@ -56,30 +70,41 @@ public record ClusterReference(Source source, String text) {
 
     /** Returns whether commands without an option for their cluster go to that of {@code FTQ_CONNECT} or {@code FTQ_CONTEXT}. */
     public static boolean variableDecides(Environment environment) {
-        boolean set = !variable(ClusterChoice.VARIABLE, environment).isEmpty()
-                || !variable(ClusterChoice.CONTEXT_VARIABLE, environment).isEmpty();
+        boolean set = environment.variables().containsKey(ClusterChoice.VARIABLE)
+                || environment.variables().containsKey(ClusterChoice.CONTEXT_VARIABLE);
         return set && !environment.state().chosenHere();
     }
 
-    private static String variable(String name, Environment environment) {
-        return environment.variables().getOrDefault(name, "").strip();
-    }
-
-    /** Returns the place of the current or remembered context that this names; empty for anything else. Reads a file. */
-    public Optional<ClusterPlace> place(Environment environment) {
+    /** Returns the directory of the cluster or group; empty if it is known by its addresses. Reads files. */
+    public Optional<Path> directory(Environment environment) {
+        KnownContexts known = environment.state().contexts();
+        if (ContextFile.NAME.matcher(text).matches()
+                && source != Source.DIR_OPTION
+                && !Files.exists(known.fileOf(text))) {
+            known.convertOlderState();
+        }
         return switch (source) {
-            case CONNECT_OPTION, DIR_OPTION, CONNECT_VARIABLE -> Optional.empty();
-            case CONTEXT_OPTION, CONTEXT_VARIABLE ->
-                environment.state().contexts().named(text).map(Known::place);
-            case CURRENT -> Optional.of(new ClusterPlace(text));
+            case CONNECT_OPTION, CONNECT_VARIABLE -> Optional.empty();
+            case DIR_OPTION -> Optional.of(Path.of(text));
+            case CONTEXT_OPTION, CONTEXT_VARIABLE -> known.directoryOf(text);
+            case CURRENT ->
+                environment.state().temporary().map(KnownContexts::canonical).or(() -> known.directoryOf(text));
         };
     }
 
-    /** Returns the directory of the cluster or group; empty if it is known by its addresses. Reads a file. */
-    public Optional<Path> directory(Environment environment) {
-        return source == Source.DIR_OPTION
-                ? Optional.of(Path.of(text))
-                : place(environment).flatMap(ClusterPlace::directory);
+    /** Reads the context that this names, or throws a {@link Failure}. */
+    ContextFile context(Environment environment) {
+        KnownContexts known = environment.state().contexts();
+        try {
+            return source == Source.CURRENT
+                    ? known.read(text)
+                    : rules(environment)
+                            .context(toString(), text)
+                            .orElseThrow(() -> Failure.configuration(this + ": '" + Secrets.hide(text)
+                                    + "' is neither a remembered context nor a file; " + known.choices()));
+        } catch (IOException | IllegalArgumentException e) {
+            throw Failure.configuration(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns what a message calls the source. */

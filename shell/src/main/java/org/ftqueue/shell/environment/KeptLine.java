@@ -3,6 +3,7 @@ package org.ftqueue.shell.environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.ftqueue.text.TextReader;
 
@@ -43,6 +44,15 @@ final class KeptLine {
             return Optional.of(TextReader.readOwnFile(file).strip()).filter(line -> !line.isEmpty());
         } catch (IOException none) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns the lines of a file in the state directory; none if it cannot be read. */
+    static List<String> lines(Path file) {
+        try {
+            return TextReader.readOwnFile(file).lines().toList();
+        } catch (IOException none) {
+            return List.of();
         }
     }
 

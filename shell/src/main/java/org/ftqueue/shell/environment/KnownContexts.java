@@ -2,32 +2,28 @@ package org.ftqueue.shell.environment;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.config.ConfigException;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.text.ShellWord;
-import org.ftqueue.text.TextReader;
 
 /**
- * The contexts that ftq remembers, each under a name that no other one has. The file {@code clusters} has a line for each: name, tab,
- * {@linkplain ClusterPlace place}. The one that became current last is the last. A context without a directory has a file of its own.
- * Safe for use by several threads and processes.
+ * The contexts that ftq remembers: the files in the folder {@code contexts}. The file {@code recent} has their names in the order in which
+ * they became current. Safe for use by several threads and processes.
  */
 public final class KnownContexts {
-    /** A directory that was not chosen for so many others leaves the list. A context with a file may hold the only copy of a key. */
-    private static final int MOST_DIRECTORIES = 50;
-
     private static final int MOST_ADDRESSES = 16;
 
     /** Leaves space for a number. */
@@ -37,105 +33,140 @@ public final class KnownContexts {
     private static final Object ONE_THREAD = new Object();
 
     private final Path state;
-    private final Path file;
     private final KeptLine current;
-
-    /** One of them. */
-    public record Known(String name, ClusterPlace place) {}
 
     KnownContexts(Path state, KeptLine current) {
         this.state = state;
-        this.file = state.resolve("clusters");
         this.current = current;
     }
 
-    Path file() {
-        return file;
+    Path folder() {
+        return state.resolve("contexts");
     }
 
-    /** Returns those that are still there. Converts the entries of earlier releases, which have addresses as their place. */
-    public List<Known> all() {
-        List<Known> known = stored();
-        return known.stream().anyMatch(one -> one.place().isAddresses()) ? change(all -> all) : known;
+    Path fileOf(String name) {
+        return ContextFile.fileOf(state, name);
     }
 
-    public Optional<Known> named(String name) {
-        return all().stream().filter(known -> known.name().equals(name)).findFirst();
+    /** Returns the names, without those of deleted directories. The one that became current last is the last. */
+    public List<String> names() {
+        convertOlderState();
+        return stored().stream().filter(name -> !isDeleted(name)).toList();
     }
 
-    public Optional<Known> at(ClusterPlace place) {
-        return all().stream().filter(known -> known.place().equals(place)).findFirst();
-    }
-
-    /** Those that were chosen before this one, the latest first; all others if it is not known. */
-    public List<Known> before(ClusterPlace place) {
-        List<Known> before = new ArrayList<>();
-        for (Known known : all()) {
-            if (known.place().equals(place)) {
-                break;
-            }
-            before.add(0, known);
-        }
+    /** Returns the names that were current before this one, the latest first; all names if it is not known. */
+    public List<String> before(String name) {
+        List<String> before = new ArrayList<>();
+        names().stream().takeWhile(other -> !other.equals(name)).forEach(other -> before.add(0, other));
         return before;
     }
 
     /** Returns the end of a message about a name that is not known. */
     public String choices() {
-        String names = all().stream().map(Known::name).collect(Collectors.joining(", "));
+        String names = String.join(", ", names());
         return names.isEmpty() ? "'ftq local start' starts a cluster" : "there are " + names;
     }
 
-    /** Reads the context of this name, which has no directory, or throws a {@link Failure}. */
-    public Context read(String name) {
-        Path own = fileOf(name);
-        if (!Files.exists(own)) {
-            throw Failure.configuration("there is no context '" + name + "' any more; choose one with 'ftq use'");
-        }
+    /** Reads the context of this name, or throws a {@link Failure}. */
+    public ContextFile read(String name) {
         try {
-            return new Context(ContextFile.readRemembered(own), Optional.of(name), Optional.of(own));
+            return ContextFile.remembered(state, name)
+                    .orElseThrow(() -> Failure.configuration(
+                            "there is no context '" + name + "' any more; choose one with 'ftq use'"));
         } catch (IOException e) {
             throw Failure.configuration(e.getMessage() + ", after 'ftq use --forget " + ShellWord.of(name) + "'");
         }
     }
 
-    /** Returns the file of an entry; empty if it has a directory, or is damaged. */
-    public Optional<ContextFile> contentOf(Known known) {
+    /** Returns the context of this name; empty if there is none, or it is damaged. */
+    public Optional<ContextFile> find(String name) {
         try {
-            return known.place().context().map(name -> read(name).content());
-        } catch (Failure damaged) {
+            return ContextFile.remembered(state, name);
+        } catch (IOException damaged) {
             return Optional.empty();
         }
     }
 
-    Path fileOf(String name) {
-        return ContextFile.fileOf(state, name).toAbsolutePath();
+    /** As {@link #find}; also empty for a context with a directory. */
+    public Optional<ContextFile> remote(String name) {
+        return find(name).filter(context -> context.directory().isEmpty());
+    }
+
+    /** Returns the directory of the context with this name; empty if it has none. */
+    public Optional<Path> directoryOf(String name) {
+        return find(name).flatMap(ContextFile::directory);
+    }
+
+    /** Returns the name of the context of this directory. */
+    public Optional<String> at(Path directory) {
+        convertOlderState();
+        return storedAt(directory);
+    }
+
+    private Optional<String> storedAt(Path directory) {
+        Optional<Path> wanted = Optional.of(canonical(directory));
+        return stored().stream()
+                .filter(name -> directoryOf(name).equals(wanted))
+                .findFirst();
+    }
+
+    /** Returns the same path for each one that leads to a directory. */
+    public static Path canonical(Path directory) {
+        try {
+            return directory.toRealPath();
+        } catch (IOException notThere) {
+            return directory.toAbsolutePath().normalize();
+        }
     }
 
     /**
-     * Returns the entry of this directory, which is added if there is none.
+     * Writes the context of a directory, and returns its name.
      *
-     * @param wish its name if no other one has it; otherwise a number follows
+     * @param wish the name of a new one if no other context has it; otherwise a number follows
      */
-    public Known add(ClusterPlace directory, String wish) {
-        return change(all -> all.stream()
-                .filter(known -> known.place().equals(directory))
-                .findFirst()
-                .orElseGet(() -> addFirst(new Known(free(wish, all), directory), all)));
+    public String add(Path directory, String wish) {
+        try {
+            return change(() -> keep(directory, wish));
+        } catch (IllegalArgumentException notOneLine) {
+            throw Failure.usage(String.valueOf(notOneLine.getMessage()));
+        }
+    }
+
+    private String keep(Path directory, String wish) {
+        ContextFile context;
+        try {
+            context = ClusterChoice.ofDirectory(directory, wish).contextOf(directory);
+        } catch (Failure | ConfigException unreadable) {
+            // The next command that uses the cluster reports it.
+            context = ClusterChoice.located(ContextFile.of(List.of()), directory);
+        }
+        return keep(storedAt(directory).orElseGet(() -> free(wish)), context);
+    }
+
+    /** Tells the libraries what a directory says now, if it has a context. Returns the name of that context. */
+    public Optional<String> refresh(Path directory, Supplier<ClusterChoice> cluster) {
+        Optional<String> name = Optional.empty();
+        try {
+            name = at(directory);
+            name.map(this::read).ifPresent(old -> update(old, cluster.get().contextOf(directory)));
+        } catch (Failure unreadableOrReadOnly) {
+            // The command itself needs only the directory.
+        }
+        return name;
     }
 
     /** Keeps a context under the name that the same cluster and identity have, or else under a free one that resembles the wish. */
-    public Known add(ContextFile context, String wish) {
-        return change(all -> {
-            for (Known known : all) {
-                Optional<ContextFile> same = contentOf(known)
+    public String add(ContextFile context, String wish) {
+        return change(() -> {
+            for (String name : stored()) {
+                Optional<ContextFile> same = remote(name)
                         .filter(old -> SameContext.hasCluster(old, context) && SameContext.hasIdentity(old, context));
                 if (same.isPresent()) {
-                    return keep(known.name(), context.holdsIdentity() ? context : joined(context, same.get()), all);
+                    return keep(name, context.holdsIdentity() ? context : joined(context, same.get()));
                 }
             }
-            String name = valid(wish);
-            Optional<String> identity = context.get(ContextFile.Key.IDENTITY).filter(any -> isTaken(name, all));
-            return keep(free(identity.map(own -> valid(name + "-" + own)).orElse(name), all), context, all);
+            Optional<String> identity = context.get(ContextFile.Key.IDENTITY).filter(any -> isTaken(valid(wish)));
+            return keep(free(identity.map(own -> valid(wish) + "-" + own).orElse(wish)), context);
         });
     }
 
@@ -163,192 +194,155 @@ public final class KnownContexts {
     }
 
     /**
-     * Keeps a context under exactly this name.
+     * Keeps a context under exactly this name, and returns the name.
      *
      * @throws Failure if the name is not valid, or that of another cluster, or of a context that holds another identity
      */
-    public Known put(String name, ContextFile context) {
+    public String put(String name, ContextFile context) {
         requireValid(name);
-        return change(all -> {
-            boolean replaces = all.stream()
-                    .filter(known -> known.name().equals(name))
-                    .allMatch(known -> contentOf(known)
-                            .filter(old -> SameContext.hasCluster(old, context))
-                            .filter(old -> !old.holdsIdentity() || SameContext.hasIdentity(old, context))
-                            .isPresent());
-            if (!replaces) {
+        return change(() -> {
+            Optional<ContextFile> replaced = remote(name)
+                    .filter(old -> SameContext.hasCluster(old, context))
+                    .filter(old -> !old.holdsIdentity() || SameContext.hasIdentity(old, context));
+            if (isTaken(name) && replaced.isEmpty()) {
                 throw taken(name);
             }
-            return keep(name, context, all);
+            return keep(name, context);
         });
     }
 
     /** Replaces the content of a remembered context, unless it has been changed or forgotten since it was read. */
-    public void update(Context read, ContextFile next) {
+    public void update(ContextFile read, ContextFile next) {
         String name = read.name().orElseThrow();
-        change(all -> all.stream()
-                .filter(known -> known.name().equals(name))
-                .filter(known -> contentOf(known)
-                        .filter(now -> now.text().equals(read.content().text()))
-                        .isPresent())
-                .findFirst()
-                .map(known -> keep(name, next, all)));
-    }
-
-    /** Gives an entry another name, and returns it. It stays current if it is. */
-    public Known rename(Known old, String name) {
-        if (old.name().equals(name)) {
-            return old;
+        if (!next.text().equals(read.text())) {
+            change(() ->
+                    find(name).filter(now -> now.text().equals(read.text())).map(now -> keep(name, next)));
         }
-        requireValid(name);
-        return change(all -> {
-            if (isTaken(name, all)) {
-                throw taken(name);
-            }
-            Known renamed = new Known(name, old.place());
-            if (old.place().context().isPresent()) {
-                writeContext(name, read(old.name()).content());
-                renamed = new Known(name, new ClusterPlace(name));
-                current.replace(old.name(), Optional.of(name));
-            }
-            all.add(all.indexOf(old) + 1, renamed);
-            drop(old, all);
-            return renamed;
-        });
     }
 
-    /** Removes an entry with its file. A cluster's directory stays. */
-    void forget(Known known) {
-        change(all -> drop(known, all));
+    /** Gives a context another name, and returns that. It stays current if it is. */
+    public String rename(String old, String name) {
+        requireValid(name);
+        return old.equals(name)
+                ? name
+                : change(() -> {
+                    if (isTaken(name)) {
+                        throw taken(name);
+                    }
+                    keep(name, read(old));
+                    current.replace(old, Optional.of(name));
+                    order(stored().stream()
+                            .filter(other -> !other.equals(name))
+                            .map(other -> other.equals(old) ? name : other));
+                    drop(old);
+                    return name;
+                });
+    }
+
+    /** Removes a context, with its copy of a key. If it was the current one, none is afterwards. A cluster's directory stays. */
+    public void forget(String name) {
+        change(() -> drop(name));
     }
 
     /** Makes it the last one. */
-    void chosen(Known known) {
-        change(all -> {
-            all.remove(known);
-            return all.add(known);
-        });
+    void chosen(String name) {
+        change(() -> order(Stream.concat(others(name), Stream.of(name))));
     }
 
     /** Makes it the first one: it was stopped, so it is not what was current before any other. */
-    public void retire(ClusterPlace place) {
-        at(place).ifPresent(known -> change(all -> addFirst(known, all)));
+    public void retire(String name) {
+        change(() -> order(Stream.concat(Stream.of(name), others(name))));
     }
 
-    private static Known addFirst(Known known, List<Known> all) {
-        all.remove(known);
-        all.add(0, known);
-        return known;
+    private Stream<String> others(String name) {
+        return stored().stream().filter(other -> !other.equals(name));
     }
 
-    private Known keep(String name, ContextFile context, List<Known> all) {
-        writeContext(name, context);
-        Known known = new Known(name, new ClusterPlace(name));
-        return all.contains(known) ? known : addFirst(known, all);
-    }
-
-    private void writeContext(String name, ContextFile context) {
-        Path own = fileOf(name);
+    private String keep(String name, ContextFile context) {
+        if (isDeleted(name)) {
+            drop(name);
+        }
         try {
-            FileAccess.createDirectory(Objects.requireNonNull(own.getParent()));
-            context.write(own);
+            FileAccess.createDirectory(folder());
+            context.write(fileOf(name));
+            return name;
         } catch (IOException e) {
-            throw Failure.notKept(own, e);
+            throw Failure.notKept(fileOf(name), e);
         }
     }
 
-    private boolean drop(Known known, List<Known> all) {
+    private boolean drop(String name) {
         try {
-            if (known.place().context().isPresent()) {
-                Files.deleteIfExists(fileOf(known.name()));
-            }
-            return all.remove(known);
+            current.replace(name, Optional.empty());
+            return Files.deleteIfExists(fileOf(name));
         } catch (IOException e) {
-            throw Failure.notKept(fileOf(known.name()), e);
+            throw Failure.notKept(fileOf(name), e);
         }
     }
 
-    private <T> T change(Function<List<Known>, T> change) {
+    private Path order(Stream<String> names) {
+        Path file = state.resolve("recent");
+        try {
+            return Files.move(
+                    Files.write(state.resolve("recent.new"), names.toList()), file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw Failure.notKept(file, e);
+        }
+    }
+
+    /** Gives each entry of a release up to 0.10.0 its file, unless that has been done. */
+    void convertOlderState() {
+        if (new OlderState(state, current).exists()) {
+            change(() -> true);
+        }
+    }
+
+    private <T> T change(Supplier<T> change) {
         synchronized (ONE_THREAD) {
+            // Earlier releases take the same lock.
+            Path lock = state.resolve("clusters.lock");
             try {
                 Files.createDirectories(state);
-                Path lock = file.resolveSibling(file.getFileName() + ".lock");
                 // Closing it gives the lock back.
                 try (FileChannel channel =
                         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                     channel.lock();
-                    List<Known> all = stored();
-                    List.copyOf(all).stream()
-                            .filter(old -> old.place().isAddresses())
-                            .forEach(old -> convert(old, all));
-                    List<Known> before = List.copyOf(all);
-                    T result = change.apply(all);
-                    write(all, before);
-                    return result;
+                    OlderState older = new OlderState(state, current);
+                    if (older.exists()) {
+                        order(older.convert(this::keep, (context, wish) -> keep(free(wish), context)).stream());
+                        older.delete();
+                    }
+                    // The current one stays, so that commands say what has become of it.
+                    others(current.stored().orElse("")).filter(this::isDeleted).forEach(this::drop);
+                    return change.get();
                 }
             } catch (IOException e) {
-                throw Failure.notKept(file, e);
+                throw Failure.notKept(lock, e);
             }
         }
     }
 
-    /** Gives an entry of an earlier release a file. It loses its name only if that is no valid one, such as an address. */
-    private void convert(Known old, List<Known> all) {
-        int at = all.indexOf(old);
-        all.remove(at);
-        String name = free(valid(old.name()), all);
-        try {
-            writeContext(name, OlderCertificates.contextOf(old.place().text(), state.resolve("certificates")));
-        } catch (IllegalArgumentException damaged) {
-            return;
-        }
-        all.add(at, new Known(name, new ClusterPlace(name)));
-        current.replace(old.place().text(), Optional.of(name));
-    }
-
-    private List<Known> stored() {
-        List<Known> known = new ArrayList<>();
-        for (String line : lines()) {
-            String[] parts = line.split("\t", 2);
-            if (parts.length == 2) {
-                known.add(new Known(parts[0], new ClusterPlace(parts[1])));
+    private List<String> stored() {
+        List<String> names = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder())) {
+            for (Path file : files) {
+                String name = file.getFileName().toString().split("\\.", 2)[0];
+                if (ContextFile.NAME.matcher(name).matches() && file.equals(fileOf(name))) {
+                    names.add(name);
+                }
             }
+        } catch (IOException none) {
+            return List.of();
         }
-        // The first releases kept no list.
-        current.stored().filter(KnownContexts::isOneLine).map(ClusterPlace::new).ifPresent(place -> {
-            if (place.context().isEmpty()
-                    && known.stream().noneMatch(one -> one.place().equals(place))) {
-                known.add(new Known(free(lastPart(place), known), place));
-            }
-        });
-        known.removeIf(one -> !exists(one.place()));
-        return known;
+        List<String> recent = KeptLine.lines(state.resolve("recent"));
+        names.sort(Comparator.<String>comparingInt(recent::indexOf).thenComparing(Comparator.naturalOrder()));
+        return names;
     }
 
-    private boolean exists(ClusterPlace place) {
-        return place.directory()
-                .map(directory ->
-                        Files.exists(directory.resolve(ClusterChoice.FILE)) || TargetKind.GROUP.isIn(directory))
-                .or(() -> place.context().map(name -> Files.exists(fileOf(name))))
-                .orElseGet(place::isAddresses);
-    }
-
-    /** Drops the oldest directories beyond the limit, but none that this change has added. */
-    private void write(List<Known> all, List<Known> before) throws IOException {
-        List<Known> directories = all.stream()
-                .filter(known -> known.place().directory().isPresent())
-                .toList();
-        List<Known> dropped = directories.stream()
-                .filter(before::contains)
-                .limit(Math.max(0, directories.size() - MOST_DIRECTORIES))
-                .toList();
-        List<String> lines = all.stream()
-                .filter(known -> !dropped.contains(known))
-                .map(known -> known.name() + "\t" + known.place())
-                .toList();
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.write(next, lines);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    private boolean isDeleted(String name) {
+        return directoryOf(name)
+                .filter(directory -> !TargetKind.CLUSTER.isIn(directory) && !TargetKind.GROUP.isIn(directory))
+                .isPresent();
     }
 
     /** Throws a {@link Failure} unless a context can have this name. */
@@ -370,32 +364,16 @@ public final class KnownContexts {
         return name.isEmpty() ? "cluster" : name.substring(0, Math.min(LONGEST_WISH, name.length()));
     }
 
-    private static String free(String wish, List<Known> others) {
-        String name = wish;
-        for (int number = 2; isTaken(name, others); number++) {
-            name = wish + "-" + number;
+    private String free(String wish) {
+        String name = valid(wish);
+        for (int number = 2; isTaken(name); number++) {
+            name = valid(wish) + "-" + number;
         }
         return name;
     }
 
-    private static boolean isOneLine(String text) {
-        return text.chars().noneMatch(Character::isISOControl);
-    }
-
-    private static String lastPart(ClusterPlace place) {
-        return place.directory().map(path -> String.valueOf(path.getFileName())).orElse(place.text());
-    }
-
     /** Some file systems do not tell capitals from small letters. */
-    private static boolean isTaken(String name, List<Known> others) {
-        return others.stream().anyMatch(known -> known.name().equalsIgnoreCase(name));
-    }
-
-    private List<String> lines() {
-        try {
-            return TextReader.readOwnFile(file).lines().toList();
-        } catch (IOException none) {
-            return List.of();
-        }
+    private boolean isTaken(String name) {
+        return stored().stream().anyMatch(other -> other.equalsIgnoreCase(name) && !isDeleted(other));
     }
 }

@@ -46,22 +46,16 @@ public record LearnedMembers(UUID clusterId, List<NodeAddress> members) {
 
     /** Stores them, if the choice came from a remembered context that has other members. Blocks then. */
     public void tell(ClusterChoice choice, KnownContexts contexts) {
-        Optional<String> name =
-                choice.context().filter(context -> !areIn(context.content())).flatMap(Context::name);
         try {
-            // Another command may have changed or replaced it since the choice.
-            name.map(contexts::read)
-                    .filter(now -> isUsedBy(now.content(), choice))
-                    .ifPresent(now -> contexts.update(now, addedTo(now.content())));
+            choice.context()
+                    .filter(used -> used.name().isPresent() && !areIn(used))
+                    // Another command may have changed or replaced it since the choice.
+                    .filter(used ->
+                            contexts.read(used.name().orElseThrow()).text().equals(used.text()))
+                    .ifPresent(used -> contexts.update(used, addedTo(used)));
         } catch (Failure goneOrReadOnly) {
             // The context works as it did, and the command has succeeded.
         }
-    }
-
-    private static boolean isUsedBy(ContextFile now, ClusterChoice choice) {
-        return choice.context()
-                .filter(used -> used.content().text().equals(now.text()))
-                .isPresent();
     }
 
     private boolean areIn(ContextFile context) {

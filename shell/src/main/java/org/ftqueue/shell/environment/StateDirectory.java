@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.internal.discovery.ContextFile;
-import org.ftqueue.shell.environment.KnownContexts.Known;
+import org.ftqueue.internal.env.UserState;
 
 /** Where the shell keeps what outlives a command: {@code ${XDG_STATE_HOME:-~/.local/state}/ftqueue}. */
 public final class StateDirectory {
@@ -35,10 +35,7 @@ public final class StateDirectory {
     }
 
     static StateDirectory of(Map<String, String> variables) {
-        String chosen = variables.getOrDefault("XDG_STATE_HOME", "");
-        String home = variables.getOrDefault("HOME", System.getProperty("user.home"));
-        Path base = chosen.isEmpty() ? Path.of(home, ".local", "state") : Path.of(chosen);
-        StateDirectory state = new StateDirectory(base.resolve("ftqueue"));
+        StateDirectory state = new StateDirectory(UserState.directory(variables));
         if (variables.containsKey(APP_VARIABLE)) {
             state.beginTest();
         }
@@ -91,27 +88,20 @@ public final class StateDirectory {
     }
 
     /**
-     * The context that commands go to unless they, or a variable, name another cluster. It stays the same as long as this
-     * process lives, whatever others start meanwhile.
+     * Returns the name of the context that commands go to unless they, a variable or a {@linkplain #temporary temporary cluster} name
+     * another one. It stays the same as long as this process lives, whatever others start meanwhile.
      */
-    public Optional<ClusterPlace> current() {
-        if (temporary.isPresent()) {
-            return temporary.map(ClusterPlace::of);
-        }
-        if (current.get()
-                        .map(ClusterPlace::new)
-                        .filter(ClusterPlace::isAddresses)
-                        .isPresent()
-                && !contexts.all().isEmpty()) {
-            // The list has converted it, in this process or in another.
+    public Optional<String> current() {
+        if (current.get().filter(ContextFile.NAME.asMatchPredicate().negate()).isPresent()) {
+            contexts.convertOlderState();
             current.reread();
+            if (current.get()
+                    .filter(ContextFile.NAME.asMatchPredicate().negate())
+                    .isPresent()) {
+                throw damaged(current, "a context", "'ftq local start'");
+            }
         }
-        Optional<ClusterPlace> place = current.get().map(ClusterPlace::new);
-        if (place.filter(one -> one.directory().isEmpty() && one.context().isEmpty())
-                .isPresent()) {
-            throw damaged(current, "'ftq local start'");
-        }
-        return place;
+        return current.get();
     }
 
     /** What is current now stays current in this process. Otherwise that begins with the first question. */
@@ -122,75 +112,40 @@ public final class StateDirectory {
 
     /** The directory of the current context or, while that has none, of the last that was current before. */
     public Optional<Path> currentDirectory() {
-        return current()
-                .flatMap(place -> place.directory()
+        return temporary.or(() -> current()
+                .flatMap(name -> contexts.directoryOf(name)
                         .or(() -> lastDirectory)
-                        .or(() -> contexts.before(place).stream()
+                        .or(() -> contexts.before(name).stream()
                                 .filter(any -> !ofTest)
-                                .flatMap(known -> known.place().directory().stream())
-                                .findFirst()));
+                                .flatMap(other -> contexts.directoryOf(other).stream())
+                                .findFirst())));
     }
 
     public KnownContexts contexts() {
         return contexts;
     }
 
-    /**
-     * Keeps a copy of the context under this name, in place of an earlier one of the same cluster and identity. The current context
-     * stays the same.
-     *
-     * @throws Failure if the name is not valid, or belongs to another cluster or identity
-     */
-    public void remember(String name, ContextFile context) {
-        contexts.put(name, context);
-    }
-
-    /** Removes a context from the list, with its copy of a key. If it was the current one, none is afterwards. */
-    public void forget(Known known) {
-        replaceCurrent(known.place(), Optional.empty());
-        contexts.forget(known);
-    }
-
     /** Commands of this process and of later ones go there. */
-    public void makeCurrent(Known known) {
-        contexts.chosen(known);
-        current.set(known.place().text());
-        resolveForClients();
-    }
-
-    /**
-     * As above, for the cluster in a directory.
-     *
-     * @param wish how to call it, if it has no name yet and no other context is called so
-     */
-    public Known makeCurrent(ClusterPlace directory, String wish) {
-        Known known = contexts.add(directory, wish);
-        makeCurrent(known);
-        return known;
+    public void makeCurrent(String name) {
+        contexts.chosen(name);
+        current.set(name);
     }
 
     /** Commands of this shell go there, whatever the variables say. Other processes do not learn of it. */
-    public void makeCurrentHere(ClusterPlace place) {
+    public void makeCurrentHere(String name) {
         lastDirectory = current.get().isPresent() ? currentDirectory() : Optional.empty();
-        current.setHere(place.text());
+        current.setHere(name);
         chosenHere = true;
     }
 
-    private void resolveForClients() {
-        ResolvedCluster.write(
-                path.resolve("resolved"),
-                current.stored().map(ClusterPlace::new).flatMap(ClusterPlace::directory));
+    /** Whether it is the current context of this process, and whether it is that of processes that begin now. */
+    public boolean isCurrent(String name, boolean here) {
+        return (here ? current.get() : current.stored()).equals(Optional.of(name));
     }
 
-    /** Whether it is the current cluster of this process, and whether it is that of processes that begin now. */
-    public boolean isCurrent(ClusterPlace place, boolean here) {
-        return (here ? current.get() : current.stored()).equals(Optional.of(place.text()));
-    }
-
-    /** Where the one is the current cluster, the other one is afterwards; without another one, none is. */
-    public void replaceCurrent(ClusterPlace before, Optional<ClusterPlace> after) {
-        current.replace(before.text(), after.map(ClusterPlace::text));
-        resolveForClients();
+    /** Where the one is the current context, the other one is afterwards. */
+    public void replaceCurrent(String before, String after) {
+        current.replace(before, Optional.of(after));
     }
 
     /** Whether the current cluster was chosen in this process, which counts more than the variables. */
@@ -203,7 +158,7 @@ public final class StateDirectory {
         try {
             return temporary.or(() -> currentRun.get().map(Path::of));
         } catch (InvalidPathException notAPath) {
-            throw damaged(currentRun, "'ftq causal local start'");
+            throw damaged(currentRun, "a directory", "'ftq causal local start'");
         }
     }
 
@@ -223,8 +178,8 @@ public final class StateDirectory {
         return temporary;
     }
 
-    private static Failure damaged(KeptLine line, String writer) {
+    private static Failure damaged(KeptLine line, String what, String writer) {
         return Failure.configuration(
-                line.file() + " does not name a directory; " + writer + " rewrites it, or remove it");
+                line.file() + " does not name " + what + "; " + writer + " rewrites it, or remove it");
     }
 }

@@ -9,14 +9,15 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.internal.text.Durations;
 import org.ftqueue.shell.environment.ClusterOptions;
-import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.ClusterReference;
 import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.Environment;
+import org.ftqueue.shell.environment.KnownContexts;
 import org.ftqueue.shell.environment.NodeName;
 import org.ftqueue.shell.environment.Terminal;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Suggestions;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -202,14 +203,14 @@ public final class GlobalOptions {
     }
 
     GlobalOptions forDirectory(Path other) {
-        return forCluster(ClusterPlace.of(other));
+        return forCluster(KnownContexts.canonical(other), null);
     }
 
-    GlobalOptions forCluster(ClusterPlace place) {
+    private GlobalOptions forCluster(@Nullable Path otherDirectory, @Nullable String otherContext) {
         GlobalOptions changed = forPerson();
-        changed.directory = place.directory().orElse(null);
+        changed.directory = otherDirectory;
         changed.connect = null;
-        changed.context = place.context().orElse(null);
+        changed.context = otherContext;
         changed.format = format;
         return changed;
     }
@@ -219,9 +220,14 @@ public final class GlobalOptions {
      * that is asked for again elsewhere would be carried out there.
      */
     public GlobalOptions anywhere(Environment environment) {
-        return namesCluster() || ClusterReference.variableDecides(environment)
-                ? this
-                : environment.state().current().map(this::forCluster).orElse(this);
+        if (namesCluster() || ClusterReference.variableDecides(environment)) {
+            return this;
+        }
+        return ClusterReference.find(ClusterOptions.NONE, environment)
+                .map(current -> current.directory(environment)
+                        .map(this::forDirectory)
+                        .orElseGet(() -> forCluster(null, current.text())))
+                .orElse(this);
     }
 
     /** With tables, unless another format was chosen. */

@@ -159,7 +159,9 @@ public record Invocation(
                 .or(() -> environment.state().currentDirectory())
                 .orElseGet(
                         () -> environment.state().unlessTest(environment.state().defaultCluster()));
-        return LocalCluster.open(LocalDirectory.at(path));
+        LocalCluster cluster = LocalCluster.open(LocalDirectory.at(path));
+        environment.state().contexts().refresh(path, cluster::choice);
+        return cluster;
     }
 
     /**

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterChoice.Source;
-import org.ftqueue.shell.environment.Context;
 import org.ftqueue.shell.environment.StateDirectory;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Tls;
@@ -71,10 +71,10 @@ public record ProgramCluster(List<String> removed, Map<String, String> added) {
         return CLUSTER_AND_IDENTITY.contains(variable);
     }
 
-    private static Optional<String> valueOf(Context context, boolean passSecrets) {
+    private static Optional<String> valueOf(ContextFile context, boolean passSecrets) {
         return context.name()
                 .or(() -> context.file().map(Path::toString))
-                .or(() -> Optional.of(context.content().text()).filter(any -> passSecrets));
+                .or(() -> Optional.of(context.text()).filter(any -> passSecrets));
     }
 
     private static void nameFiles(Tls tls, Map<String, String> variables) {

@@ -81,7 +81,7 @@ class ChosenClustersTest {
     @Test
     void aChangeInTheDirectoryCounts() throws IOException {
         Path directory = cluster("one", 1);
-        shell.state().makeCurrent(ClusterPlace.of(directory), "one");
+        world.choose(directory, "one");
         assertThat(node().port()).isEqualTo(1);
         cluster("one", 22);
         assertThat(node().port()).isEqualTo(22);
@@ -96,8 +96,7 @@ class ChosenClustersTest {
         NodeIdentity.heir("demo", new NodeId("n1"), restored, Level.FIRST).write(data);
         assertThat(node().clusterId()).contains(restored);
 
-        KnownContexts known = shell.state().contexts();
-        known.rename(known.named("one").orElseThrow(), "renamed");
+        shell.state().contexts().rename("one", "renamed");
         assertThat(choose(shell).title()).contains("renamed");
         shell.state().useTemporary(cluster("temporary", 3));
         assertThat(node().port()).isEqualTo(3);
@@ -105,10 +104,10 @@ class ChosenClustersTest {
 
     @Test
     void aDirectoryThatLeadsElsewhereCounts() throws IOException {
-        Path link = Files.createSymbolicLink(root.resolve("link"), cluster("one", 1));
-        shell.state().makeCurrent(new ClusterPlace(link.toString()), "link");
+        Path link = cluster("one", 1);
+        world.choose(link, "link");
         assertThat(node().port()).isEqualTo(1);
-        Files.delete(link);
+        Files.move(link, root.resolve("moved"));
         Files.createSymbolicLink(link, cluster("two", 2));
         assertThat(node().port()).isEqualTo(2);
     }
@@ -118,7 +117,7 @@ class ChosenClustersTest {
         Path directory = cluster("one", 1);
         Path file = directory.resolve(ClusterChoice.FILE);
         Files.writeString(file, Files.readString(file) + "tls: {certificate: certs}\n");
-        shell.state().makeCurrent(ClusterPlace.of(directory), "one");
+        world.choose(directory, "one");
         assertThat(node().tls()).isEmpty();
 
         Path own = Files.createDirectory(directory.resolve("certs")).resolve("admin.pem");
@@ -142,9 +141,8 @@ class ChosenClustersTest {
         shell.state().makeCurrent(shell.state().contexts().put("remote", plain));
         assertThat(node().tls()).isEmpty();
         shell.state()
-                .remember(
-                        "remote",
-                        new Credentials(Optional.of(root.resolve("ca.crt")), Optional.of(file)).namedIn(plain));
+                .contexts()
+                .put("remote", new Credentials(Optional.of(root.resolve("ca.crt")), Optional.of(file)).namedIn(plain));
         NodeAddress before = node();
         assertThat(before.tls().orElseThrow().key()).contains(key(1));
 

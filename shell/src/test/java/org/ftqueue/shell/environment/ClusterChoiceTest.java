@@ -67,10 +67,21 @@ class ClusterChoiceTest {
 
     @Test
     void thenTheCurrentOne() {
-        withCurrentAndVariable(" ");
+        world.choose(current, "current");
         ClusterChoice choice = unnamed(world.build());
         assertThat(choice.source()).isEqualTo(Source.CURRENT);
         assertThat(choice.nodes()).containsExactly(new NodeAddress("127.0.0.1", 7204));
+    }
+
+    @Test
+    void anEmptyVariableIsRefusedUnlessSomethingElseNamesTheCluster() {
+        for (String variable : List.of("FTQ_CONTEXT", "FTQ_CONNECT")) {
+            world.variable(variable, " ").choose(current, "current");
+
+            assertThatThrownBy(() -> unnamed(world.build()))
+                    .hasMessage(variable + " is empty; give it a value, or unset it");
+            assertThat(title(directory)).isEqualTo("demo");
+        }
     }
 
     @Test
@@ -97,7 +108,7 @@ class ClusterChoiceTest {
     void whatWasChosenInThisShellCountsMoreThanTheVariable() {
         withCurrentAndVariable("h:7203");
         Environment here = world.build();
-        here.state().makeCurrentHere(ClusterPlace.of(directory));
+        here.state().makeCurrentHere(here.state().contexts().add(directory, "chosen"));
         assertThat(unnamed(here).source()).isEqualTo(Source.CURRENT);
         assertThat(unnamed(world.build()).source()).isEqualTo(Source.CONNECT_VARIABLE);
     }
@@ -131,8 +142,8 @@ class ClusterChoiceTest {
         assertThat(title(five)).isEqualTo("five");
         assertThat(title(directory)).isEqualTo("demo");
 
-        world.build().state().makeCurrent(ClusterPlace.of(five), title(five));
-        world.build().state().makeCurrent(ClusterPlace.of(six), title(six));
+        world.choose(five, title(five));
+        world.choose(six, title(six));
         assertThat(title(five)).isEqualTo("five");
         assertThat(title(six)).isEqualTo("five-2");
     }
@@ -148,7 +159,7 @@ class ClusterChoiceTest {
     }
 
     private void withCurrentAndVariable(String addresses) {
-        world.variable("FTQ_CONNECT", addresses).build().state().makeCurrent(ClusterPlace.of(current), "current");
+        world.variable("FTQ_CONNECT", addresses).choose(current, "current");
     }
 
     /** Where a command goes that names no cluster. */

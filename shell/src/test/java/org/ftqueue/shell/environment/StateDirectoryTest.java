@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.internal.discovery.ContextFile;
-import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,9 +16,9 @@ class StateDirectoryTest {
     @TempDir
     private Path temporary;
 
-    private ClusterPlace one;
-    private ClusterPlace two;
-    private ClusterPlace three;
+    private Path one;
+    private Path two;
+    private Path three;
 
     @BeforeEach
     void makeClusters() throws IOException {
@@ -31,12 +29,12 @@ class StateDirectoryTest {
 
     @Test
     void aProcessStaysWithTheClusterThatItBeganWith() {
-        process().makeCurrent(one, "one");
+        choose(one, "one");
         StateDirectory shell = process();
         shell.settle();
-        process().makeCurrent(two, "two");
-        assertThat(shell.current()).contains(one);
-        assertThat(process().current()).contains(two);
+        choose(two, "two");
+        assertThat(shell.current()).contains("one");
+        assertThat(process().current()).contains("two");
     }
 
     @Test
@@ -44,10 +42,10 @@ class StateDirectoryTest {
         StateDirectory shell = process();
         shell.settle();
         assertThat(shell.current()).isEmpty();
-        process().makeCurrent(one, "one");
-        assertThat(shell.current()).contains(one);
-        process().makeCurrent(two, "two");
-        assertThat(shell.current()).contains(one);
+        choose(one, "one");
+        assertThat(shell.current()).contains("one");
+        choose(two, "two");
+        assertThat(shell.current()).contains("one");
     }
 
     @Test
@@ -63,51 +61,62 @@ class StateDirectoryTest {
     @Test
     void oneThatIsReplacedIsReplacedWhereItWasCurrent() {
         StateDirectory shell = process();
-        shell.makeCurrent(one, "one");
-        process().makeCurrent(two, "two");
-        shell.replaceCurrent(two, Optional.of(three));
-        assertThat(shell.current()).contains(one);
-        assertThat(process().current()).contains(three);
-        shell.replaceCurrent(one, Optional.of(two));
-        assertThat(shell.current()).contains(two);
-        assertThat(process().current()).contains(three);
-        process().replaceCurrent(three, Optional.empty());
+        shell.makeCurrent(shell.contexts().add(one, "one"));
+        choose(two, "two");
+
+        shell.replaceCurrent("two", "three");
+        assertThat(shell.current()).contains("one");
+        assertThat(process().current()).contains("three");
+
+        shell.replaceCurrent("one", "two");
+        assertThat(shell.current()).contains("two");
+        assertThat(process().current()).contains("three");
+
+        process().contexts().forget("three");
         assertThat(process().current()).isEmpty();
     }
 
     @Test
     void clustersAreKnownInTheOrderInWhichTheyWereChosen() {
-        process().makeCurrent(one, "local");
-        process().makeCurrent(two, "local");
-        process().makeCurrent(three, "local");
-        process().makeCurrent(one, "local");
+        choose(one, "local");
+        choose(two, "local");
+        choose(three, "local");
+        choose(one, "local");
         KnownContexts clusters = process().contexts();
-        assertThat(clusters.all())
-                .containsExactly(new Known("local-2", two), new Known("local-3", three), new Known("local", one));
-        assertThat(clusters.before(three)).extracting(Known::place).containsExactly(two);
-        assertThat(clusters.before(one)).extracting(Known::place).containsExactly(three, two);
+        assertThat(clusters.names()).containsExactly("local-2", "local-3", "local");
+        assertThat(clusters.before("local-3")).containsExactly("local-2");
+        assertThat(clusters.before("local")).containsExactly("local-3", "local-2");
     }
 
     /** One was current before two, and is again before three; two is not what three took over from. */
     @Test
     void whatWasStoppedIsNotWhatWasCurrentBefore() {
-        process().makeCurrent(one, "one");
-        process().makeCurrent(two, "two");
-        process().contexts().retire(two);
-        process().replaceCurrent(two, Optional.of(one));
-        process().makeCurrent(three, "three");
-        assertThat(process().contexts().before(three)).extracting(Known::place).containsExactly(one, two);
-        process().contexts().retire(new ClusterPlace("10.0.0.1:7201"));
-        assertThat(process().contexts().all()).hasSize(3);
+        choose(one, "one");
+        choose(two, "two");
+        process().contexts().retire("two");
+        process().replaceCurrent("two", "one");
+        choose(three, "three");
+
+        assertThat(process().contexts().before("three")).containsExactly("one", "two");
     }
 
     @Test
     void whatWasDeletedIsNotKnownAnyMore() throws IOException {
-        process().makeCurrent(one, "local");
+        choose(one, "local");
         chooseOffice();
-        Files.delete(one.directory().orElseThrow().resolve(ClusterChoice.FILE));
-        assertThat(process().contexts().all()).extracting(Known::name).containsExactly("office");
-        assertThat(process().makeCurrent(two, "local").name()).isEqualTo("local");
+        Files.delete(one.resolve(ClusterChoice.FILE));
+
+        assertThat(process().contexts().names()).containsExactly("office");
+        assertThat(choose(two, "local")).isEqualTo("local");
+    }
+
+    @Test
+    void theNameOfADeletedClusterLeadsNoCommandToAnotherOne() throws IOException {
+        choose(one, "local");
+        Files.delete(one.resolve(ClusterChoice.FILE));
+
+        assertThat(process().contexts().add(two, "local")).isEqualTo("local");
+        assertThat(process().current()).isEmpty();
     }
 
     @Test
@@ -115,20 +124,20 @@ class StateDirectoryTest {
         Path file = temporary.resolve("state/current");
         Files.createDirectories(file.getParent());
         Files.writeString(file, one + "\n");
-        assertThat(process().contexts().all()).containsExactly(new Known("one", one));
-        process().makeCurrent(two, "two");
-        assertThat(process().contexts().before(two)).containsExactly(new Known("one", one));
+        assertThat(process().contexts().names()).containsExactly("one");
+        choose(two, "two");
+        assertThat(process().contexts().before("two")).containsExactly("one");
     }
 
     @Test
     void aClusterOfThisMachineIsStillMeantWhileTheCurrentOneIsElsewhere() {
-        process().makeCurrent(one, "one");
+        choose(one, "one");
         chooseOffice();
-        assertThat(process().currentDirectory()).isEqualTo(one.directory());
+        assertThat(process().currentDirectory()).contains(one);
     }
 
     @Test
-    void whatTheLastReleaseKnewByAddressBecomesAContext() throws IOException {
+    void whatAnEarlierReleaseKnewByAddressBecomesAContext() throws IOException {
         Path state = Files.createDirectories(temporary.resolve("state"));
         Files.writeString(state.resolve("current"), "a:7201, b:7201\n");
         Files.writeString(state.resolve("clusters"), "one\t" + one + "\nc:7201\tc:7201\nprod\ta:7201, b:7201\n");
@@ -136,11 +145,12 @@ class StateDirectoryTest {
         StateDirectory open = process();
         open.settle();
 
-        assertThat(process().current()).contains(new ClusterPlace("prod"));
+        assertThat(process().current()).contains("prod");
 
-        assertThat(open.current()).contains(new ClusterPlace("prod"));
-        assertThat(process().contexts().all()).extracting(Known::name).containsExactly("one", "c-7201", "prod");
-        assertThat(process().contexts().read("prod").content().text()).isEqualTo("""
+        assertThat(open.current()).contains("prod");
+        assertThat(process().contexts().names()).containsExactly("one", "c-7201", "prod");
+        assertThat(state.toFile().list()).containsExactlyInAnyOrder("contexts", "current", "recent", "clusters.lock");
+        assertThat(process().contexts().read("prod").text()).isEqualTo("""
                 ftq-context: 1
                 cluster: prod
                 addresses: a:7201, b:7201
@@ -149,16 +159,11 @@ class StateDirectoryTest {
                 """);
     }
 
-    @Test
-    void onlyDirectoriesLeaveAFullList() throws IOException {
-        chooseOffice();
-        for (int i = 0; i <= 50; i++) {
-            process().makeCurrent(cluster("c" + i), "c" + i);
-        }
-        assertThat(process().contexts().all())
-                .extracting(Known::name)
-                .hasSize(51)
-                .startsWith("office", "c1");
+    private String choose(Path directory, String wish) {
+        StateDirectory state = process();
+        String name = state.contexts().add(directory, wish);
+        state.makeCurrent(name);
+        return name;
     }
 
     private void chooseOffice() {
@@ -170,9 +175,9 @@ class StateDirectoryTest {
         return new StateDirectory(temporary.resolve("state"));
     }
 
-    private ClusterPlace cluster(String name) throws IOException {
+    private Path cluster(String name) throws IOException {
         Path directory = Files.createDirectory(temporary.resolve(name));
         Files.createFile(directory.resolve(ClusterChoice.FILE));
-        return ClusterPlace.of(directory);
+        return directory.toRealPath();
     }
 }

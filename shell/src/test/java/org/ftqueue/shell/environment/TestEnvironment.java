@@ -74,4 +74,12 @@ public final class TestEnvironment {
     public String err() {
         return err.toString(StandardCharsets.UTF_8);
     }
+
+    /** Makes the cluster in a directory the current one, as {@code ftq use} in another process would. Returns the context's name. */
+    public String choose(Path directory, String wish) {
+        StateDirectory state = build().state();
+        String name = state.contexts().add(directory, wish);
+        state.makeCurrent(name);
+        return name;
+    }
 }

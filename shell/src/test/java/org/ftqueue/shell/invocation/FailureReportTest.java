@@ -3,16 +3,16 @@ package org.ftqueue.shell.invocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.RequestId;
-import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,12 +66,14 @@ class FailureReportTest {
 
     /** The current cluster may be another one by the time, and in another terminal it may be another one now. */
     @Test
-    void theCurrentClusterIsNamed(@TempDir Path state) {
+    void theCurrentClusterIsNamed(@TempDir Path state) throws IOException {
         TestEnvironment world = new TestEnvironment(state);
-        world.build().state().makeCurrent(new ClusterPlace("/srv/five"), "five");
+        Path five = Files.createDirectory(state.resolve("five")).toRealPath();
+        Files.createFile(five.resolve("cluster.yaml"));
+        world.choose(five, "five");
         assertThat(report(new GlobalOptions().anywhere(world.build()), "qPop", "1"))
-                .endsWith(" ftq --request-id 12-0.1 --dir /srv/five qPop 1\n");
-        world.build().state().makeCurrent(new Known("office", new ClusterPlace("office")));
+                .endsWith(" ftq --request-id 12-0.1 --dir " + five + " qPop 1\n");
+        world.build().state().makeCurrent("office");
         assertThat(report(new GlobalOptions().anywhere(world.build()), "qPop", "1"))
                 .endsWith(" ftq --request-id 12-0.1 --context office qPop 1\n");
         world.variable("FTQ_CONNECT", "h:7202");

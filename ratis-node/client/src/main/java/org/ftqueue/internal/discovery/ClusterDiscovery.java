@@ -1,24 +1,34 @@
 package org.ftqueue.internal.discovery;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.env.UserState;
 import org.ftqueue.internal.tls.Secrets;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Tls;
 
-/** Finds a cluster and credentials in the environment and in the state of ftq, by the rules of the Python client. For one use. */
+/** The rules by which the shell and the Java client find a cluster and credentials. Python's {@code _settings.py} has the same. Immutable. */
 public final class ClusterDiscovery {
-    private static final String CONTEXT = "FTQ_CONTEXT";
+    /** The variable with the addresses of some nodes. */
+    public static final String CONNECT = "FTQ_CONNECT";
+
+    /** The variable with the name of a remembered context, the path of a context file, or its text. */
+    public static final String CONTEXT = "FTQ_CONTEXT";
 
     private final Map<String, String> variables;
+    private final Path state;
 
-    private ClusterDiscovery(Map<String, String> variables) {
+    /** Creates the rules for these environment variables and this state directory of ftq. */
+    public ClusterDiscovery(Map<String, String> variables, Path state) {
         this.variables = variables;
+        this.state = state;
     }
 
     /**
@@ -28,7 +38,7 @@ public final class ClusterDiscovery {
      */
     public static List<NodeAddress> find(Map<String, String> variables) {
         try {
-            return new ClusterDiscovery(variables).find();
+            return new ClusterDiscovery(variables, UserState.directory(variables)).find();
         } catch (IOException | IllegalArgumentException wrong) {
             // No cause: its message may quote a secret that is in the wrong variable.
             throw new IllegalStateException(
@@ -37,83 +47,85 @@ public final class ClusterDiscovery {
     }
 
     private List<NodeAddress> find() throws IOException {
-        Optional<String> addresses = variable("FTQ_CONNECT");
-        Optional<String> context = variable(CONTEXT);
-        if (addresses.isPresent() && context.isPresent()) {
-            throw new IOException("both FTQ_CONNECT and FTQ_CONTEXT are set; unset one of them");
-        } else if (addresses.isEmpty()) {
-            return context.isPresent() ? ofContext(context.get()) : current();
+        Optional<String> deciding = decidingVariable();
+        if (deciding.isEmpty()) {
+            return current().nodes();
         }
-        List<NodeAddress> nodes = NodeAddress.parseList(addresses.get());
+        String value = deciding.flatMap(this::variable).orElseThrow();
+        if (deciding.get().equals(CONTEXT)) {
+            return context(CONTEXT, value)
+                    .orElseThrow(() -> new IOException(CONTEXT + ": '" + value
+                            + "' is neither a file nor a context of ftq; 'ftq use' lists the contexts"))
+                    .nodes();
+        }
+        List<NodeAddress> nodes = NodeAddress.parseList(value);
         Optional<Tls> identity = ClientCredentials.identity(
                 source("FTQ_CERTIFICATE"),
                 source("FTQ_PRIVATE_KEY"),
                 source("FTQ_AUTHORITY"),
-                variable("FTQ_ACCESS_KEY").map(keyOrFile -> path(keyOrFile).toString()),
+                variable("FTQ_ACCESS_KEY")
+                        .map(keyOrFile -> UserState.path(keyOrFile, variables).toString()),
                 variable("FTQ_CLUSTER_NAME"));
         return nodes.stream().map(node -> node.as(identity)).toList();
     }
 
-    /** The value is the context's text, a name that ftq remembers, or a file. */
-    private List<NodeAddress> ofContext(String value) throws IOException {
+    /**
+     * Returns {@link #CONNECT} or {@link #CONTEXT}, whichever names the cluster; empty if neither is set.
+     *
+     * @throws IOException if both have a value, or if those that are set are empty: a lost value must not lead to the current cluster
+     */
+    public Optional<String> decidingVariable() throws IOException {
+        List<String> set =
+                Stream.of(CONNECT, CONTEXT).filter(variables::containsKey).toList();
+        List<String> filled =
+                set.stream().filter(name -> variable(name).isPresent()).toList();
+        if (filled.size() > 1) {
+            throw new IOException("both FTQ_CONNECT and FTQ_CONTEXT are set; unset one of them");
+        } else if (filled.isEmpty() && !set.isEmpty()) {
+            throw new IOException(set.get(0) + " is empty; give it a value, or unset it");
+        }
+        return filled.stream().findFirst();
+    }
+
+    /**
+     * Returns the context whose text, remembered name or file is the value; empty if it is none of these. Reads files.
+     *
+     * @param source what messages call the value
+     */
+    public Optional<ContextFile> context(String source, String value) throws IOException {
         if (ContextFile.isText(value)) {
-            return ContextFile.parse(CONTEXT, value).nodes();
+            return Optional.of(ContextFile.parse(source, value));
         }
-        Optional<String> place = ClusterDirectory.read(state().resolve("clusters"))
-                .lines()
-                .filter(line -> line.startsWith(value + "\t"))
-                .map(line -> line.substring(value.length() + 1))
-                .findFirst();
-        if (place.filter(text -> text.startsWith("/")).isPresent()) {
-            return ofDirectory(Path.of(place.get()));
-        } else if (place.filter(value::equals).isPresent()) {
-            return ContextFile.readRemembered(ContextFile.fileOf(state(), value))
-                    .nodes();
-        } else if (!Files.exists(path(value)) || Files.isDirectory(path(value))) {
-            throw new IOException(
-                    CONTEXT + ": '" + value + "' is neither a file nor a context of ftq; 'ftq use' lists the contexts");
-        }
-        return ContextFile.read(path(value)).nodes();
+        Optional<ContextFile> remembered = ContextFile.remembered(state, value);
+        Path file = UserState.path(value, variables);
+        return remembered.isPresent() || !Files.exists(file) || Files.isDirectory(file)
+                ? remembered
+                : Optional.of(ContextFile.read(file));
     }
 
     /** A person who looks at production with ftq must not send the programs of that machine there. */
-    private List<NodeAddress> current() throws IOException {
-        String current = ClusterDirectory.read(state().resolve("current")).strip();
-        String remedy = " or FTQ_CONNECT to HOST:PORT, or start a cluster with 'ftq local start'";
-        if (current.isEmpty()) {
-            throw new IOException("none is chosen; set FTQ_CONTEXT to a context's name or file," + remedy);
-        } else if (!current.startsWith("/") || !Files.exists(Path.of(current, "founded"))) {
-            throw new IOException("the current context of ftq is " + current + ", and a program follows only one that"
-                    + " 'ftq local' has started; set FTQ_CONTEXT to a context's name or file," + remedy);
+    private ContextFile current() throws IOException {
+        Path file = state.resolve("current");
+        String name =
+                Files.isReadable(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip() : "";
+        String remedy = "set FTQ_CONTEXT to a context's name or file, or FTQ_CONNECT to HOST:PORT, or start a cluster"
+                + " with 'ftq local start'";
+        if (name.isEmpty()) {
+            throw new IOException("none is chosen; " + remedy);
+        } else if (!ContextFile.NAME.matcher(name).matches()) {
+            throw new IOException(file + " is from an ftq before 0.11.0; run 'ftq use' of 0.11.0 once, or " + remedy);
         }
-        return ofDirectory(Path.of(current));
-    }
-
-    /** The files of a cluster's directory decide alone. */
-    private List<NodeAddress> ofDirectory(Path directory) throws IOException {
-        ClusterDirectory cluster = new ClusterDirectory(directory, state().resolve("resolved"));
-        Optional<Tls> identity = ClientCredentials.identity(
-                cluster.path("certificate").map(all -> PemSource.file(all.resolve("admin.pem"))),
-                Optional.empty(),
-                cluster.path("authority").map(PemSource::file),
-                Optional.empty(),
-                Optional.empty());
-        return cluster.nodes().stream().map(node -> node.as(identity)).toList();
-    }
-
-    private Path state() {
-        return path(variable("XDG_STATE_HOME").orElse("~/.local/state")).resolve("ftqueue");
+        return ContextFile.remembered(state, name)
+                .filter(context -> context.get(ContextFile.Key.LOCAL).isPresent())
+                .orElseThrow(() -> new IOException("the current context of ftq is " + name
+                        + ", and a program follows only one that 'ftq local' has started; " + remedy));
     }
 
     private Optional<PemSource> source(String name) {
         return variable(name)
-                .map(value -> PemSource.isText(value) ? PemSource.text(name, value) : PemSource.file(path(value)));
-    }
-
-    private Path path(String text) {
-        return text.startsWith("~/")
-                ? Path.of(variable("HOME").orElse(System.getProperty("user.home")), text.substring(2))
-                : Path.of(text);
+                .map(value -> PemSource.isText(value)
+                        ? PemSource.text(name, value)
+                        : PemSource.file(UserState.path(value, variables)));
     }
 
     private Optional<String> variable(String name) {

@@ -55,7 +55,11 @@ public final class ContextFile {
         /** The addresses that the members report. */
         MEMBERS,
         /** The members that have answered this machine at their own addresses. */
-        REACHABLE;
+        REACHABLE,
+        /** The directory of a cluster on this machine, from which ftq has written the other lines. */
+        DIRECTORY,
+        /** Present if {@code ftq local} has started the cluster. */
+        LOCAL;
 
         private String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -72,7 +76,14 @@ public final class ContextFile {
     /** The file from which the secrets are read again; empty for a text, a pipe, or a context that was not written yet. */
     private final Optional<Path> file;
 
-    private ContextFile(Map<Key, String> values, String pem, Optional<Path> file) {
+    private final Optional<String> name;
+
+    private ContextFile(Map<Key, String> values, String pem) {
+        this(values, pem, Optional.empty(), Optional.empty());
+    }
+
+    private ContextFile(Map<Key, String> values, String pem, Optional<Path> file, Optional<String> name) {
+        this.name = name;
         this.values = values;
         this.pem = pem;
         this.file = file;
@@ -80,8 +91,7 @@ public final class ContextFile {
 
     /** Returns a context without an identity, for a cluster without TLS. */
     public static ContextFile of(List<NodeAddress> addresses) {
-        return new ContextFile(Map.of(Key.FTQ_CONTEXT, FORMAT), "", Optional.empty())
-                .with(Key.ADDRESSES, NodeAddress.join(addresses));
+        return new ContextFile(Map.of(Key.FTQ_CONTEXT, FORMAT), "").with(Key.ADDRESSES, NodeAddress.join(addresses));
     }
 
     /** Returns the context of a client with an access key, which trusts these CAs. */
@@ -103,7 +113,7 @@ public final class ContextFile {
      */
     public static ContextFile ofCertificate(String cluster, String identity, List<NodeAddress> addresses, String pem) {
         Map<Key, String> values = of(addresses).with(Key.CLUSTER, cluster).with(Key.IDENTITY, identity).values;
-        return new ContextFile(values, pem.substring(pem.indexOf(BEGIN)), Optional.empty());
+        return new ContextFile(values, pem.substring(pem.indexOf(BEGIN)));
     }
 
     private static String pem(X509Certificate certificate) {
@@ -131,20 +141,22 @@ public final class ContextFile {
      * @throws IOException if it cannot be read or is no context; one line that names the file
      */
     public static ContextFile read(Path file) throws IOException {
-        return read(PemSource.file(file), false);
+        return read(PemSource.file(file), Optional.empty());
     }
 
     /** As {@link #read(Path)}, for the text itself; the name stands for it in messages. */
     public static ContextFile parse(String name, String text) throws IOException {
-        return read(PemSource.text(name, text), false);
+        return read(PemSource.text(name, text), Optional.empty());
     }
 
-    /** As {@link #read(Path)}, for a file that ftq {@linkplain #fileOf remembers}, which may have all keys. */
-    public static ContextFile readRemembered(Path file) throws IOException {
-        return read(PemSource.file(file), true);
+    /** As {@link #read(Path)}, for the context that ftq remembers under a name, which may have all keys; empty if there is none. */
+    public static Optional<ContextFile> remembered(Path state, String name) throws IOException {
+        return NAME.matcher(name).matches() && Files.exists(fileOf(state, name))
+                ? Optional.of(read(PemSource.file(fileOf(state, name)), Optional.of(name)))
+                : Optional.empty();
     }
 
-    private static ContextFile read(PemSource source, boolean remembered) throws IOException {
+    private static ContextFile read(PemSource source, Optional<String> name) throws IOException {
         if (source.path().filter(Files::isDirectory).isPresent()) {
             throw new IOException(source + " is a directory, not a context file");
         }
@@ -157,7 +169,7 @@ public final class ContextFile {
                 if (!line.startsWith(start)) {
                     continue;
                 }
-                if (key.isRememberedOnly() && !remembered) {
+                if (key.isRememberedOnly() && name.isEmpty()) {
                     throw new IOException(source + " has the line '" + start + "', which is only for the contexts that"
                             + " ftq remembers; give the name of the context, or remove the line");
                 }
@@ -170,7 +182,8 @@ public final class ContextFile {
         ContextFile context = new ContextFile(
                 values,
                 text.substring(blocks),
-                source.path().filter(Files::isRegularFile).map(Path::toAbsolutePath));
+                source.path().filter(Files::isRegularFile).map(Path::toAbsolutePath),
+                name);
         Optional<String> fault = context.fault();
         if (fault.isPresent()) {
             throw new IOException(source + " " + Secrets.hide(fault.get()));
@@ -187,8 +200,6 @@ public final class ContextFile {
                     + "; restore its line breaks, or upgrade this program");
         } else if (isText(pem)) {
             return Optional.of("has the line 'ftq-context:' twice; a file holds one context");
-        } else if (get(Key.ADDRESSES).isEmpty()) {
-            return Optional.of("has no addresses" + again);
         } else if (pem.isEmpty()
                 && get(Key.IDENTITY).or(() -> get(Key.ACCESS_KEY)).isPresent()) {
             return Optional.of("has no certificate" + again);
@@ -197,10 +208,27 @@ public final class ContextFile {
         }
         try {
             get(Key.ACCESS_KEY).ifPresent(AccessKey::parse);
-            return addresses().isEmpty() ? Optional.of("has no addresses" + again) : Optional.empty();
+            return addresses().isEmpty() && directory().isEmpty()
+                    ? Optional.of("has no addresses" + again)
+                    : Optional.empty();
         } catch (IllegalArgumentException wrong) {
             return Optional.of("is damaged: " + wrong.getMessage());
         }
+    }
+
+    /** Returns the name under which ftq remembers it; empty if it was given as a file or as text, or has been changed. */
+    public Optional<String> name() {
+        return name;
+    }
+
+    /** Returns the absolute path from which it was read; empty for text or a pipe, or if it has been changed. */
+    public Optional<Path> file() {
+        return file;
+    }
+
+    /** Returns the directory of its cluster; empty unless that is on this machine. */
+    public Optional<Path> directory() {
+        return get(Key.DIRECTORY).map(Path::of);
     }
 
     /** Returns the value of a line; empty if there is no such line. */
@@ -220,7 +248,7 @@ public final class ContextFile {
         Map<Key, String> changed = new EnumMap<>(values);
         changed.put(key, value);
         changed.values().removeIf(String::isEmpty);
-        return new ContextFile(changed, pem, Optional.empty());
+        return new ContextFile(changed, pem);
     }
 
     /** Returns whether the identity is in this text, and not in other files. */
@@ -233,11 +261,15 @@ public final class ContextFile {
         return get(key).map(NodeAddress::parseList).orElse(List.of());
     }
 
-    /** Returns the given addresses, then the reachable members. Another cluster at a member's address counts as no answer. */
+    /**
+     * Returns the given addresses, then the reachable members. Another cluster counts as no answer at a member's address, and at that of
+     * a local cluster, whose ports are free while it is stopped.
+     */
     public List<NodeAddress> addresses() {
         List<NodeAddress> given = addresses(Key.ADDRESSES);
-        List<NodeAddress> all = new ArrayList<>(given);
         Optional<UUID> id = get(Key.CLUSTER_ID).map(UUID::fromString);
+        List<NodeAddress> all = new ArrayList<>();
+        given.forEach(node -> all.add(get(Key.LOCAL).isPresent() ? node.inCluster(id) : node));
         for (NodeAddress member : addresses(Key.REACHABLE)) {
             if (!given.contains(member)) {
                 all.add(member.inCluster(id));
@@ -252,6 +284,9 @@ public final class ContextFile {
      * @throws IOException if a certificate or key cannot be used; one line that names the file
      */
     public List<NodeAddress> nodes() throws IOException {
+        if (addresses().isEmpty()) {
+            throw new IOException("the context has no addresses; 'ftq use' with its name says why");
+        }
         Optional<Tls> identity = holdsIdentity() ? ownIdentity() : identityInOtherFiles();
         return addresses().stream().map(node -> node.as(identity)).toList();
     }

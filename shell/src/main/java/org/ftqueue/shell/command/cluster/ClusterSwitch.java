@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ConfigException;
+import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterOptions;
-import org.ftqueue.shell.environment.ClusterPlace;
-import org.ftqueue.shell.environment.Context;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.KnownContexts.Known;
+import org.ftqueue.shell.environment.KnownContexts;
 import org.ftqueue.shell.environment.StateDirectory;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
@@ -32,29 +31,36 @@ public final class ClusterSwitch {
 
     /** A cluster or group of this machine has been started, and is the current one from now on. */
     public void started(Path directory) {
-        ClusterPlace place = ClusterPlace.of(directory);
         if (state.temporary().isPresent()) {
-            if (!state.current().equals(Optional.of(place))) {
-                remark("commands still go to the temporary cluster; for the one that has started, add "
-                        + option(place));
+            if (!state.temporary().map(KnownContexts::canonical).equals(Optional.of(directory))) {
+                remark("commands still go to the temporary cluster; for the one that has started, add --dir "
+                        + ShellWord.of(directory));
             }
             return;
         }
-        ClusterChoice cluster = choice(place);
-        boolean changed = !state.isCurrent(place, true) || !state.isCurrent(place, false);
-        Known known = state.makeCurrent(place, cluster.title(Optional.empty()));
-        say(known, cluster, changed);
+        String name = state.contexts()
+                .add(
+                        directory,
+                        ClusterChoice.ofDirectory(directory, "the cluster").title(Optional.empty()));
+        boolean changed = !state.isCurrent(name, true) || !state.isCurrent(name, false);
+        state.makeCurrent(name);
+        say(name, changed);
     }
 
     /** A copy of a backup has been started. The current cluster stays, since new workers would run the copy's jobs again. */
     public void restored(Path directory) {
-        ClusterPlace place = ClusterPlace.of(directory);
-        if (state.temporary().isPresent() || state.isCurrent(place, true) || state.isCurrent(place, false)) {
+        if (state.temporary().isPresent()
+                || state.contexts().at(directory).filter(this::isCurrent).isPresent()) {
             started(directory);
         } else {
-            remark("commands and new workers do not go to this copy; add " + option(place) + ", or run 'ftq use "
-                    + ShellWord.of(place) + "'");
+            remark("commands and new workers do not go to this copy; add --dir " + ShellWord.of(directory)
+                    + ", or run 'ftq use " + ShellWord.of(directory) + "'");
         }
+    }
+
+    /** Returns whether it is the current context of this process, or of later ones. */
+    boolean isCurrent(String name) {
+        return state.isCurrent(name, true) || state.isCurrent(name, false);
     }
 
     /**
@@ -64,26 +70,27 @@ public final class ClusterSwitch {
      * @param forGood its directory will be deleted, so that it cannot stay the current one
      */
     public void stopped(Path directory, boolean forGood) throws InterruptedException {
-        if (state.temporary().isPresent() && !forGood) {
+        KnownContexts contexts = state.contexts();
+        Optional<String> name = state.temporary().isPresent() && !forGood ? Optional.empty() : contexts.at(directory);
+        if (name.isEmpty()) {
             return;
         }
-        ClusterPlace place = ClusterPlace.of(directory);
-        List<Known> before = state.contexts().before(place).stream()
-                .limit(1)
-                .filter(known -> known.place().isLocal())
+        List<String> before = contexts.before(name.get()).stream()
+                .limit(isCurrent(name.get()) ? 1 : 0)
+                .filter(other -> contexts.find(other)
+                        .flatMap(context -> context.get(ContextFile.Key.LOCAL))
+                        .isPresent())
                 .toList();
-        state.contexts().retire(place);
-        if (!state.isCurrent(place, true) && !state.isCurrent(place, false)) {
-            return;
+        contexts.retire(name.get());
+        for (SeenCluster back : SeenCluster.look(before, shell.environment())) {
+            if (forGood || back.answers()) {
+                state.replaceCurrent(name.get(), back.name());
+                say(back.name(), true);
+            }
         }
-        Optional<Known> back = SeenCluster.look(before, shell.environment()).stream()
-                .filter(seen -> forGood || seen.answers())
-                .map(SeenCluster::known)
-                .findFirst();
-        if (back.isPresent() || forGood) {
-            state.replaceCurrent(place, back.map(Known::place));
+        if (forGood) {
+            contexts.forget(name.get());
         }
-        back.ifPresent(known -> say(known, choice(known.place()), true));
     }
 
     /** Throws a {@link Failure} if this shell cannot change its cluster. */
@@ -95,20 +102,17 @@ public final class ClusterSwitch {
     }
 
     /** The user has chosen this context: in a script or at the prompt for that shell, and otherwise for all later commands. */
-    void chosen(Known known) {
-        ClusterChoice cluster = choice(known.place());
+    void chosen(String name) {
+        // Fails unless its files can be used.
+        ClusterChoice.of(name, shell.environment());
         if (shell.outer().isPresent()) {
-            state.makeCurrentHere(known.place());
+            state.makeCurrentHere(name);
             shell.outer().get().forgetCluster();
-            remark("commands now go to " + nameAndPlace(known) + ", in this shell only");
+            remark("commands now go to " + nameAndPlace(name) + ", in this shell only");
         } else {
-            state.makeCurrent(known);
-            say(known, cluster, true);
+            state.makeCurrent(name);
+            say(name, true);
         }
-    }
-
-    private ClusterChoice choice(ClusterPlace place) {
-        return ClusterChoice.of(place, "the cluster", shell.environment());
     }
 
     private ClusterOptions ofShell() {
@@ -125,7 +129,7 @@ public final class ClusterSwitch {
     }
 
     /** @param changed whether there is something to say if commands do go there */
-    private void say(Known current, ClusterChoice cluster, boolean changed) {
+    private void say(String current, boolean changed) {
         Optional<ClusterChoice> decided = current();
         if (state.temporary().isPresent()) {
             return;
@@ -135,6 +139,7 @@ public final class ClusterSwitch {
             return;
         }
         ClusterChoice next = decided.get();
+        ClusterChoice cluster = ClusterChoice.of(current, shell.environment());
         if (next.meets(cluster) && contextName(next).equals(contextName(cluster))) {
             if (changed) {
                 remark("commands now go to " + nameAndPlace(current));
@@ -144,21 +149,24 @@ public final class ClusterSwitch {
         String source = next.source().words();
         String why = source + (ofShell().isEmpty() ? " is set" : " was given before");
         String there = shell.outer().isPresent()
-                ? "'use " + ShellWord.of(current.name()) + "' changes that"
-                : "for " + current.name() + " add " + option(current.place()) + ", or unset " + source;
+                ? "'use " + ShellWord.of(current) + "' changes that"
+                : "for " + current + " add " + option(current) + ", or unset " + source;
         remark("commands still go to " + NodeAddress.join(next.nodes()) + ", because " + why + "; " + there);
     }
 
     private static Optional<String> contextName(ClusterChoice choice) {
-        return choice.context().flatMap(Context::name);
+        return choice.context().flatMap(ContextFile::name);
     }
 
-    private String nameAndPlace(Known known) {
-        return known.name() + " (" + SeenCluster.where(known, shell.environment()) + ")";
+    private String nameAndPlace(String name) {
+        return name + " (" + SeenCluster.where(name, shell.environment()) + ")";
     }
 
-    private static String option(ClusterPlace place) {
-        return (place.directory().isPresent() ? "--dir " : "--context ") + ShellWord.of(place);
+    private String option(String name) {
+        return state.contexts()
+                .directoryOf(name)
+                .map(directory -> "--dir " + ShellWord.of(directory))
+                .orElse("--context " + ShellWord.of(name));
     }
 
     private void remark(String line) {

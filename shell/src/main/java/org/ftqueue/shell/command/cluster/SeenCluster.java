@@ -10,7 +10,6 @@ import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.ParallelWithTimeout;
 import org.ftqueue.shell.environment.ParallelWithTimeout.Ended;
 import org.ftqueue.shell.invocation.Invocation;
@@ -22,14 +21,14 @@ import org.ftqueue.shell.targets.TargetView;
  * @param choice how it is reached; empty if its file cannot be read
  * @param state in a word or two
  */
-record SeenCluster(Known known, Optional<ClusterChoice> choice, String state, boolean answers) {
+record SeenCluster(String name, Optional<ClusterChoice> choice, String state, boolean answers) {
     /** Nodes that are learned from others are asked after those. */
     private static final Duration ALL_TOGETHER = Invocation.NODE_PATIENCE.multipliedBy(4);
 
     /** Looks at all of them at the same time. */
-    static List<SeenCluster> look(List<Known> clusters, Environment environment) throws InterruptedException {
+    static List<SeenCluster> look(List<String> clusters, Environment environment) throws InterruptedException {
         List<SeenCluster> unseen =
-                clusters.stream().map(known -> unseen(known, environment)).toList();
+                clusters.stream().map(name -> unseen(name, environment)).toList();
         List<Callable<SeenCluster>> looks = new ArrayList<>();
         unseen.forEach(cluster -> looks.add(cluster::look));
         List<Ended<SeenCluster>> ended = ParallelWithTimeout.run(looks, ALL_TOGETHER);
@@ -40,12 +39,12 @@ record SeenCluster(Known known, Optional<ClusterChoice> choice, String state, bo
         return seen;
     }
 
-    private static SeenCluster unseen(Known known, Environment environment) {
+    private static SeenCluster unseen(String name, Environment environment) {
         try {
-            ClusterChoice choice = ClusterChoice.of(known.place(), known.name(), environment);
-            return new SeenCluster(known, Optional.of(choice), "unreachable", false);
+            ClusterChoice choice = ClusterChoice.of(name, environment);
+            return new SeenCluster(name, Optional.of(choice), "unreachable", false);
         } catch (Failure | ConfigException damaged) {
-            return new SeenCluster(known, Optional.empty(), "unreadable", false);
+            return new SeenCluster(name, Optional.empty(), "unreadable", false);
         }
     }
 
@@ -55,17 +54,18 @@ record SeenCluster(Known known, Optional<ClusterChoice> choice, String state, bo
 
     private SeenCluster look(ClusterChoice choice) {
         TargetView view = TargetView.of(choice, Invocation.NODE_PATIENCE);
-        return new SeenCluster(known, this.choice, view.state(), view.answers());
+        return new SeenCluster(name, this.choice, view.state(), view.answers());
     }
 
     /** Returns its directory, or the addresses that were given for it. */
-    static String where(Known known, Environment environment) {
+    static String where(String name, Environment environment) {
         return environment
                 .state()
                 .contexts()
-                .contentOf(known)
-                .flatMap(context -> context.get(ContextFile.Key.ADDRESSES))
-                .orElse(known.place().text());
+                .find(name)
+                .flatMap(context ->
+                        context.get(ContextFile.Key.DIRECTORY).or(() -> context.get(ContextFile.Key.ADDRESSES)))
+                .orElse(name);
     }
 
     /** Whether commands that go to the one go to the other. */

@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.Context;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.environment.KnownContexts.Known;
-import org.ftqueue.shell.environment.StateDirectory;
+import org.ftqueue.shell.environment.KnownContexts;
 import org.ftqueue.shell.environment.Trait;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ReadingCommand;
@@ -86,35 +85,31 @@ public final class UseCommand extends ReadingCommand implements Trait.ChoosesClu
     }
 
     private void forget(Invocation shell) {
-        StateDirectory state = shell.environment().state();
-        Known known = state.contexts()
-                .named(forgotten)
-                .orElseThrow(() -> Failure.usage("there is no context '" + forgotten + "'; "
-                        + state.contexts().choices()));
-        boolean wasCurrent = state.isCurrent(known.place(), true) || state.isCurrent(known.place(), false);
-        state.forget(known);
+        KnownContexts contexts = shell.environment().state().contexts();
+        if (!contexts.names().contains(forgotten)) {
+            throw Failure.usage("there is no context '" + forgotten + "'; " + contexts.choices());
+        }
+        boolean wasCurrent = new ClusterSwitch(shell).isCurrent(forgotten);
+        contexts.forget(forgotten);
         if (wasCurrent) {
             shell.output().remark(forgotten + " was the current context; choose another one with 'ftq use'");
         }
     }
 
     private static void list(Invocation shell) throws InterruptedException {
-        List<Known> known = shell.environment().state().contexts().all();
+        List<String> known = shell.environment().state().contexts().names();
         Optional<ClusterChoice> current = new ClusterSwitch(shell).current();
         // Two contexts of one cluster differ in their identity.
-        Optional<String> currentName = current.flatMap(ClusterChoice::context).flatMap(Context::name);
+        Optional<String> currentName = current.flatMap(ClusterChoice::context).flatMap(ContextFile::name);
         List<List<Cell>> rows = new ArrayList<>();
         boolean listed = false;
         for (SeenCluster seen : SeenCluster.look(known, shell.environment())) {
             boolean isCurrent = currentName
-                    .map(seen.known().name()::equals)
+                    .map(seen.name()::equals)
                     .orElseGet(() -> current.filter(seen::isReachedBy).isPresent());
             listed |= isCurrent;
             rows.add(Cell.row(
-                    seen.known().name(),
-                    isCurrent,
-                    seen.state(),
-                    SeenCluster.where(seen.known(), shell.environment())));
+                    seen.name(), isCurrent, seen.state(), SeenCluster.where(seen.name(), shell.environment())));
         }
         shell.print(Result.rows("clusters", COLUMNS, rows));
         if (!listed && shell.output().forPeople()) {

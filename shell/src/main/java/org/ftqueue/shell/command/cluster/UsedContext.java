@@ -13,13 +13,10 @@ import org.ftqueue.config.HomePath;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.ClusterView;
-import org.ftqueue.shell.environment.Context;
 import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.KnownContexts;
-import org.ftqueue.shell.environment.KnownContexts.Known;
 import org.ftqueue.shell.environment.LearnedMembers;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
@@ -48,35 +45,33 @@ final class UsedContext {
         this.given = shell.outer().map(GlobalOptions::credentials).equals(Optional.of(all)) ? Credentials.NONE : all;
     }
 
-    /** Returns the entry for a name, a directory, a context file or addresses. */
-    Known remember(String argument) {
-        Optional<Known> known = contexts.named(argument);
-        if (known.isPresent()) {
-            return ofName(known.get());
+    /** Returns the name of the context for a name, a directory, a context file or addresses. */
+    String remember(String argument) {
+        if (contexts.names().contains(argument)) {
+            return ofName(argument);
         }
         Path path = Invocation.checked(
                 () -> HomePath.of(argument, shell.environment().variables()));
         if (Files.isDirectory(path)) {
-            ClusterPlace place = ClusterPlace.of(path);
-            ClusterChoice choice = ClusterChoice.of(place, "'" + argument + "'", shell.environment());
-            return renamed(contexts.add(place, choice.title(Optional.empty())));
+            ClusterChoice choice = ClusterChoice.ofDirectory(KnownContexts.canonical(path), "'" + argument + "'");
+            return renamed(contexts.add(path, choice.title(Optional.empty())));
         }
         return Files.exists(path) ? ofFile(path) : ofAddresses(addresses(argument));
     }
 
-    private Known renamed(Known known) {
+    private String renamed(String known) {
         return name.map(other -> contexts.rename(known, other)).orElse(known);
     }
 
-    private Known ofName(Known known) {
-        if (known.place().context().isPresent()) {
-            Context old = contexts.read(known.name());
-            contexts.update(old, asked(withCredentials(old.content(), given)).context());
+    private String ofName(String known) {
+        ContextFile old = contexts.read(known);
+        if (old.directory().isEmpty()) {
+            contexts.update(old, asked(withCredentials(old, given)).context());
         }
         return renamed(known);
     }
 
-    private Known ofFile(Path file) {
+    private String ofFile(Path file) {
         try {
             ContextFile context = ContextFile.read(file);
             return keep(asked(withCredentials(context, given)));
@@ -94,11 +89,11 @@ final class UsedContext {
         }
     }
 
-    private Known ofAddresses(List<NodeAddress> addresses) {
+    private String ofAddresses(List<NodeAddress> addresses) {
         if (!given.namesTrust()) {
             // The latest first.
-            for (Known known : contexts.before(new ClusterPlace(""))) {
-                Optional<ContextFile> same = contexts.contentOf(known).filter(old -> leadsTo(addresses, old));
+            for (String known : contexts.before("")) {
+                Optional<ContextFile> same = contexts.remote(known).filter(old -> leadsTo(addresses, old));
                 if (same.isPresent()) {
                     return name.isPresent() ? keep(asked(withCredentials(same.get(), given))) : ofName(known);
                 }
@@ -120,7 +115,7 @@ final class UsedContext {
         ContextFile only = known.with(ContextFile.Key.ADDRESSES, NodeAddress.join(addresses))
                 .with(ContextFile.Key.REACHABLE, "")
                 .with(ContextFile.Key.CLUSTER_ID, "");
-        ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, Context.of(only));
+        ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, only);
         if (!choice.hasIdentities()) {
             return true;
         }
@@ -146,7 +141,7 @@ final class UsedContext {
     private record Asked(ContextFile context, String wish) {}
 
     private Asked asked(ContextFile context) {
-        ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, Context.of(context));
+        ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, context);
         if (!choice.hasIdentities()) {
             return new Asked(
                     context,
@@ -166,14 +161,14 @@ final class UsedContext {
     private ClusterView view(ClusterChoice choice) {
         ClusterView quick = ClusterView.of(choice, shell.patience());
         boolean isNew = choice.context()
-                .flatMap(own -> own.content().get(ContextFile.Key.CLUSTER_ID))
+                .flatMap(own -> own.get(ContextFile.Key.CLUSTER_ID))
                 .isEmpty();
         return isNew && quick.answering().isEmpty()
                 ? ClusterView.of(choice, Collections.min(List.of(shell.deadline(), FIRST_ANSWER)))
                 : quick;
     }
 
-    private Known keep(Asked asked) {
+    private String keep(Asked asked) {
         return name.map(own -> contexts.put(own, asked.context()))
                 .orElseGet(() -> contexts.add(asked.context(), asked.wish()));
     }

@@ -65,10 +65,7 @@ public final class SubjectOptions {
     private static boolean isNamed(Invocation shell) {
         return shell.options().namesCluster()
                 || ClusterReference.variableDecides(shell.environment())
-                || shell.environment()
-                        .state()
-                        .current()
-                        .filter(place -> place.directory().isEmpty())
-                        .isPresent();
+                || (shell.clusterDirectory().isEmpty()
+                        && shell.environment().state().current().isPresent());
     }
 }

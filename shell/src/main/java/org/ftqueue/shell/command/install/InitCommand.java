@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.config.NodeConfig;
-import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.text.AddressList;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.shell.command.cert.LifetimeOption;
@@ -77,13 +76,13 @@ public final class InitCommand extends ShellCommand implements Trait.NeedsNoClus
         ClusterDirectory directory = new ClusterDirectory(out == null ? Path.of(name) : out, name);
         List<Host> wanted = wanted();
         StateDirectory state = shell.environment().state();
-        if (!Files.exists(directory.configuration()) && Files.exists(ContextFile.fileOf(state.path(), name))) {
+        if (!Files.exists(directory.configuration()) && state.contexts().names().contains(name)) {
             throw Failure.configuration("the context " + name + " exists, but " + directory.path()
                     + " has no cluster; name that cluster's directory with --out. For a new cluster, choose another"
                     + " name, or run 'ftq use --forget " + ShellWord.of(name) + "'");
         }
         ClusterDirectory.Written written = directory.write(wanted, new LifetimeOption(days), shell);
-        state.remember(name, directory.adminContext(written.nodes()));
+        state.contexts().put(name, directory.adminContext(written.nodes()));
         shell.print(new Table<NodeConfig>()
                 .column(Column.everywhere("node"), node -> node.id().value())
                 .column(Column.everywhere("address"), NodeConfig::binaryAddress)

@@ -129,7 +129,7 @@ class ContextsTest {
 
         done("local", "stop");
 
-        assertThat(world.build().state().current().orElseThrow().directory()).contains(local);
+        assertThat(world.build().state().current()).contains("mine");
         assertThat(world.run("--context", "prod", "local", "stop")).isEqualTo(2);
     }
 

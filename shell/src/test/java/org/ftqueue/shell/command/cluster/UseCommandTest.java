@@ -7,14 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.Validity;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.env.FileTree;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.tls.CertificateName;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterOptions;
-import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.TestEnvironment;
@@ -38,8 +40,8 @@ class UseCommandTest {
         one = cluster("one", 1);
         two = cluster("two", 2);
         world = new TestEnvironment(temporary.resolve("state"));
-        world.build().state().makeCurrent(ClusterPlace.of(two), "two");
-        world.build().state().makeCurrent(ClusterPlace.of(one), "one");
+        world.choose(two, "two");
+        world.choose(one, "one");
     }
 
     @Test
@@ -51,15 +53,29 @@ class UseCommandTest {
     @Test
     void aNameADirectoryOrAnAddressIsChosen() {
         assertThat(world.run("use", "two")).isZero();
-        assertThat(current()).isEqualTo(two.toString());
+        assertThat(current()).isEqualTo("two");
         assertThat(world.run("use", one.toString())).isZero();
-        assertThat(current()).isEqualTo(one.toString());
+        assertThat(current()).isEqualTo("one");
         assertThat(world.run("use", "127.0.0.1:3,127.0.0.1:4")).isZero();
         assertThat(current()).isEqualTo("127-0-0-1-3");
         assertThat(world.err())
                 .isEqualTo("commands now go to two (" + two + ")\ncommands now go to one (" + one
                         + ")\ncommands now go to 127-0-0-1-3 (127.0.0.1:3, 127.0.0.1:4)\n");
         assertThat(world.out()).isEmpty();
+    }
+
+    @Test
+    void aLibraryGetsWhatFtqHasLastReadInADirectory() throws IOException {
+        Map<String, String> program =
+                Map.of("XDG_STATE_HOME", temporary.resolve("state").toString());
+        Path file = one.resolve(ClusterChoice.FILE);
+        Files.writeString(file, Files.readString(file).replace("binary: 1", "binary: &port 5"));
+        Files.createFile(one.resolve(ClusterChoice.FOUNDED_FILE));
+
+        assertThat(world.run("local", "stop", "--dir", one.toString())).isZero();
+        FileTree.delete(one);
+
+        assertThat(ClientOptions.fromEnvironment(program).nodes()).hasToString("[127.0.0.1:5]");
     }
 
     /** Who it is told once need not be told again, unless it is somebody else. */
@@ -146,7 +162,7 @@ class UseCommandTest {
         assertThat(world.err())
                 .contains("'three' is not a remembered context, a file, a directory or HOST:PORT; there are")
                 .contains("there is no cluster in " + temporary);
-        assertThat(current()).isEqualTo(one.toString());
+        assertThat(current()).isEqualTo("one");
     }
 
     /** The variable is set for every later command, too. */
@@ -170,7 +186,7 @@ class UseCommandTest {
         assertThat(world.err())
                 .startsWith("commands now go to two (" + two + "), in this shell only\n")
                 .contains("127.0.0.1:2");
-        assertThat(current()).isEqualTo(one.toString());
+        assertThat(current()).isEqualTo("one");
         assertThat(world.run("--deadline", "100ms", "--dir", two.toString(), "-e", "use one; queue list"))
                 .isEqualTo(4);
         assertThat(world.err().lines().reduce((first, last) -> last))
@@ -203,8 +219,8 @@ class UseCommandTest {
     @Test
     void aFileIsCopiedAndReplacesOnlyTheSameIdentity() throws IOException {
         ContextFile shop = invitation();
-        world.build().state().remember("prod", shop.with(ContextFile.Key.IDENTITY, "admin"));
-        assertThat(current()).isEqualTo(one.toString());
+        world.build().state().contexts().put("prod", shop.with(ContextFile.Key.IDENTITY, "admin"));
+        assertThat(current()).isEqualTo("one");
         Path file = temporary.resolve("shop.context");
         shop.write(file);
         assertThat(world.run("use", file.toString())).as(world.err()).isZero();
@@ -224,7 +240,7 @@ class UseCommandTest {
 
     @Test
     void aContextIsRenamedAndForgottenWithItsKey() throws IOException {
-        world.build().state().remember("prod", invitation());
+        world.build().state().contexts().put("prod", invitation());
         Path files = temporary.resolve("state/ftqueue/contexts");
         assertThat(world.run("use", "prod", "--as", "../up")).isEqualTo(2);
         assertThat(world.run("use", "prod", "--as", "two")).isEqualTo(7);
@@ -232,14 +248,14 @@ class UseCommandTest {
         assertThat(world.run("use", two.toString())).isZero();
         assertThat(world.run("use", "prod", "--as", "live")).isZero();
         assertThat(current()).isEqualTo("live");
-        assertThat(files.toFile().list()).containsExactly("live.context");
+        assertThat(files.toFile().list()).containsExactlyInAnyOrder("live.context", "one.context", "second.context");
 
         assertThat(world.run("use", "--forget", "live")).isZero();
         assertThat(world.run("use", "--forget", "live")).isEqualTo(2);
 
         assertThat(world.err()).endsWith("there is no context 'live'; there are one, second\n");
         assertThat(world.build().state().current()).isEmpty();
-        assertThat(files).isEmptyDirectory();
+        assertThat(files.resolve("live.context")).doesNotExist();
     }
 
     private static ContextFile invitation() throws IOException {
@@ -250,7 +266,7 @@ class UseCommandTest {
     @Test
     void aStoppedClusterStaysCurrentIfTheOneBeforeDoesNotAnswer() {
         assertThat(world.run("local", "stop")).isZero();
-        assertThat(current()).isEqualTo(one.toString());
+        assertThat(current()).isEqualTo("one");
         assertThat(world.err()).isEmpty();
     }
 
@@ -262,7 +278,7 @@ class UseCommandTest {
     }
 
     private String current() {
-        return world.build().state().current().orElseThrow().text();
+        return world.build().state().current().orElseThrow();
     }
 
     private Path cluster(String name, int port) throws IOException {

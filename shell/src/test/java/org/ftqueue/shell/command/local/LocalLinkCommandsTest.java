@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.shell.command.FtqRoot;
-import org.ftqueue.shell.environment.ClusterPlace;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.NewCluster;
@@ -121,10 +120,7 @@ class LocalLinkCommandsTest {
 
     @Test
     void aClusterThatIsNotLocalIsNotConfusedWithOneThatIs() {
-        new TestEnvironment(temporary.resolve("state"))
-                .build()
-                .state()
-                .makeCurrent(ClusterPlace.of(directory), "local");
+        new TestEnvironment(temporary.resolve("state")).choose(directory, "local");
 
         Ended elsewhere = run(List.of("local", "isolate", "n1", "--connect", "127.0.0.1:1"));
 

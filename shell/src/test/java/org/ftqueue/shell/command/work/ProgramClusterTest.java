@@ -38,7 +38,7 @@ class ProgramClusterTest {
 
     @Test
     void aContextIsPassedByItsNameOrPath() throws IOException {
-        world.build().state().remember("prod", ContextFile.read(FILE));
+        world.build().state().contexts().put("prod", ContextFile.read(FILE));
         world.variable("FTQ_CONNECT", "127.0.0.1:1");
         assertThat(variables(false, "--context", "prod")).isEqualTo(Map.of("FTQ_CONTEXT", "prod"));
         assertThat(variables(false, "--context", FILE.toString())).isEqualTo(Map.of("FTQ_CONTEXT", FILE.toString()));
