@@ -469,6 +469,7 @@
               <TZ>UTC</TZ>
               <!-- A worker must not store it. -->
               <SHOP_PASSWORD>open-sesame</SHOP_PASSWORD>
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
             </environmentVariables>
             <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
@@ -495,6 +496,7 @@
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>
               <TZ>UTC</TZ>
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
             </environmentVariables>
             <excludedEnvironmentVariables>${test.hidden.variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
