@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from urllib.parse import unquote
 
 _HIDDEN = "[secret]"
-_ACCESS_KEY = re.compile(r"ftqkey_[0-9a-f_]+")
+_ACCESS_KEY = re.compile(r"ftq(key|user)_[0-9a-f_]+")
 #: The password before the host of a URL, or among its parameters.
 _URL_PASSWORDS = (re.compile(r'(?a)://[^\s/:"]*:([^\s/"]+)@'), re.compile(r"""(?ai)[?&;]password=([^\s&;"']+)"""))
 _SECRET_NAME = re.compile(r"(?ai)SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|(KEY|_PASS|_PWD)$")
