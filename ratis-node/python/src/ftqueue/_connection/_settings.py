@@ -83,7 +83,8 @@ def _find(addresses: str | Iterable[str] | None, context: Source) -> Context:
             raise ValueError(f"{empty[0]} is empty; give it a value, or unset it")
     if addresses is None:
         return _current_cluster() if context is None else _named_context(os.fspath(context))
-    variables = {name: value for name in _CREDENTIALS if (value := _variable(name))}
+    # FTQ_ACCESS_KEY may hold the user's secret, for HTTP callers.
+    variables = {name: value for name in _CREDENTIALS if (value := _variable(name)) and not value.startswith("ftquser_")}
     return Context(addresses if isinstance(addresses, str) else ",".join(addresses), variables)
 
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.api.NodeId;
@@ -29,8 +30,9 @@ class UserSecretIT {
         try (NoSocketTables macOs = new NoSocketTables();
                 TestCluster cluster =
                         TestCluster.start(Distribution.ofSystemProperty(), grpc ? spec.throughGrpc() : spec)) {
-            InProcessFtq ftq = new InProcessFtq(
-                    UserEnvironment.at(home).with("FTQ_CONNECT", NodeAddress.join(cluster.addresses())));
+            InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home)
+                    .with("FTQ_CONNECT", NodeAddress.join(cluster.addresses()))
+                    .with("FTQ_ACCESS_KEY", Files.readString(UserSecret.file())));
             NodeId first = cluster.awaitLeader();
             ftq.done(
                     "queue",
@@ -58,6 +60,7 @@ class UserSecretIT {
                 .redirectErrorStream(true);
         program.environment().put("XDG_STATE_HOME", state.toString());
         program.environment().put("FTQ_CONNECT", NodeAddress.join(cluster.addresses()));
+        program.environment().put("FTQ_ACCESS_KEY", Files.readString(UserSecret.file()));
         return new String(program.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.internal.LibraryVersions;
 import org.ftqueue.internal.connection.Dispatcher;
 import org.ftqueue.testing.InMemoryFtq;
 import org.jspecify.annotations.Nullable;

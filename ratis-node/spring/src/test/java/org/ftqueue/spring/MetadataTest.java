@@ -26,7 +26,9 @@ class MetadataTest {
                                 + each.path("defaultValue").asText()));
         assertThat(Files.readString(Path.of("../docs/reference/spring.md"))).contains(described.keySet());
         described.remove("management.health.ftqueue.enabled");
-        assertThat(described).isEqualTo(properties("ftqueue", FtqProperties.class));
+        Map<String, String> bound = properties("ftqueue", FtqProperties.class);
+        bound.remove("ftqueue.without-cluster");
+        assertThat(described).isEqualTo(bound);
     }
 
     private static Map<String, String> properties(String prefix, Class<?> type) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -34,6 +35,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** A test that says nothing about FTQueue. The build hides the variables that would name a cluster. */
 @SpringBootTest(classes = TestContextsTest.Application.class)
 class TestContextsTest {
+    static {
+        // Spring Boot would switch off java.util.logging, which other tests read.
+        System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
+    }
+
     @Autowired
     private InMemoryFtq ftq;
 

@@ -17,6 +17,7 @@ import org.ftqueue.config.Overrides;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.internal.discovery.ClusterDiscovery;
 import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.internal.text.ShellWord;
 import org.ftqueue.node.NodeIdentity;
 import org.ftqueue.offline.StoredClusterId;
@@ -272,6 +273,7 @@ public record ClusterChoice(
         Optional<Key> key = options.key().map(ClusterChoice::keyIn);
         if (key.isEmpty() && !options.hasPrivateKey()) {
             key = variable(KEY_VARIABLE, environment)
+                    .filter(text -> !UserSecret.isOne(text))
                     .map(text -> key(text, environment))
                     .or(() -> own.flatMap(ClusterChoice::keyOf));
         }

@@ -88,7 +88,11 @@ public record ClusterReference(Source source, String text) {
             case DIR_OPTION -> Optional.of(Path.of(text));
             case CONTEXT_OPTION, CONTEXT_VARIABLE -> known.directoryOf(text);
             case CURRENT ->
-                environment.state().temporary().map(KnownContexts::canonical).or(() -> known.directoryOf(text));
+                environment
+                        .state()
+                        .temporary()
+                        .map(KnownContexts::canonical)
+                        .or(() -> environment.state().directoryOfCurrent(text));
         };
     }
 

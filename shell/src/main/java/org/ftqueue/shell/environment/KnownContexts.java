@@ -263,8 +263,15 @@ public final class KnownContexts {
             drop(name);
         }
         try {
-            FileAccess.createDirectory(folder());
+            if (!Files.exists(folder())) {
+                FileAccess.createDirectory(folder());
+                FileAccess.give(folder(), state);
+            }
             context.write(fileOf(name));
+            if (!context.holdsIdentity()) {
+                // Any command may write it, also one under sudo.
+                FileAccess.give(fileOf(name), state);
+            }
             return name;
         } catch (IOException e) {
             throw Failure.notKept(fileOf(name), e);

@@ -3,12 +3,14 @@ package org.ftqueue.shell.environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.internal.discovery.ContextFile;
 
@@ -43,22 +45,29 @@ record OlderState(Path state, KeptLine current) {
                 .forEach(row -> wishes.put(row[1], row[0]));
         // The first releases kept no list.
         currentPlace().ifPresent(place -> wishes.putIfAbsent(place, place.substring(place.lastIndexOf('/') + 1)));
-        List<String> names = new ArrayList<>();
-        wishes.forEach((place, wish) -> {
-            try {
-                String name = place;
-                if (place.startsWith("/")) {
-                    name = ofDirectory.apply(Path.of(place), wish);
-                } else if (place.contains(":")) {
-                    name = ofAddresses.apply(contextOf(place), wish);
-                }
-                names.add(name);
-                current.replace(place, Optional.of(name));
-            } catch (IllegalArgumentException damaged) {
-                // If it is the current one, the next command says so.
-            }
-        });
-        return names;
+        Map<String, String> names = new HashMap<>();
+        // A name that must change takes none that stays.
+        wishes.entrySet().stream()
+                .sorted(Comparator.comparing(
+                        entry -> !ContextFile.NAME.matcher(entry.getValue()).matches()))
+                .forEachOrdered(entry -> {
+                    String place = entry.getKey();
+                    try {
+                        String name = place;
+                        if (place.startsWith("/")) {
+                            name = ofDirectory.apply(Path.of(place), entry.getValue());
+                        } else if (place.contains(":")) {
+                            name = ofAddresses.apply(contextOf(place), entry.getValue());
+                        }
+                        names.put(place, name);
+                        current.replace(place, Optional.of(name));
+                    } catch (IllegalArgumentException damaged) {
+                        // If it is the current one, the next command says so.
+                    }
+                });
+        return wishes.keySet().stream()
+                .flatMap(place -> Stream.ofNullable(names.get(place)))
+                .toList();
     }
 
     private ContextFile contextOf(String addresses) {

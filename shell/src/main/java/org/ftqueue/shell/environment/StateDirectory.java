@@ -4,6 +4,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ftqueue.internal.discovery.ContextFile;
 import org.ftqueue.internal.env.UserState;
 
@@ -24,6 +25,9 @@ public final class StateDirectory {
 
     /** The last cluster of this machine that was current in this shell before it chose a context without a directory. */
     private volatile Optional<Path> lastDirectory = Optional.empty();
+
+    /** The directory of the current context when it became current here. Another process may give its name to another cluster. */
+    private final Map<String, Optional<Path>> pinned = new ConcurrentHashMap<>();
 
     private volatile Optional<Path> temporary = Optional.empty();
 
@@ -106,14 +110,28 @@ public final class StateDirectory {
 
     /** What is current now stays current in this process. Otherwise that begins with the first question. */
     public void settle() {
-        current.get();
         currentRun.get();
+        try {
+            current().ifPresent(this::directoryOfCurrent);
+        } catch (Failure unusable) {
+            // A command that needs the current context reports it.
+        }
+    }
+
+    /** Returns the directory that the current context, which has this name, had when it became current in this process. */
+    Optional<Path> directoryOfCurrent(String name) {
+        return pinned.computeIfAbsent(name, contexts::directoryOf);
+    }
+
+    private void pin(String name) {
+        pinned.clear();
+        pinned.put(name, contexts.directoryOf(name));
     }
 
     /** The directory of the current context or, while that has none, of the last that was current before. */
     public Optional<Path> currentDirectory() {
         return temporary.or(() -> current()
-                .flatMap(name -> contexts.directoryOf(name)
+                .flatMap(name -> directoryOfCurrent(name)
                         .or(() -> lastDirectory)
                         .or(() -> contexts.before(name).stream()
                                 .filter(any -> !ofTest)
@@ -129,12 +147,14 @@ public final class StateDirectory {
     public void makeCurrent(String name) {
         contexts.chosen(name);
         current.set(name);
+        pin(name);
     }
 
     /** Commands of this shell go there, whatever the variables say. Other processes do not learn of it. */
     public void makeCurrentHere(String name) {
         lastDirectory = current.get().isPresent() ? currentDirectory() : Optional.empty();
         current.setHere(name);
+        pin(name);
         chosenHere = true;
     }
 

@@ -159,6 +159,31 @@ class StateDirectoryTest {
                 """);
     }
 
+    @Test
+    void aProcessStaysWithItsClusterWhenAnotherOneGetsTheName() {
+        choose(one, "shop");
+        StateDirectory shell = process();
+        shell.settle();
+        process().contexts().rename("shop", "old");
+        choose(two, "shop");
+        assertThat(shell.currentDirectory()).contains(one);
+        shell.makeCurrentHere("shop");
+        assertThat(shell.currentDirectory()).contains(two);
+    }
+
+    @Test
+    void theConversionMovesNoProcessAndNoValidName() throws IOException {
+        Path state = Files.createDirectories(temporary.resolve("state"));
+        Files.writeString(state.resolve("current"), one + "\n");
+        Files.writeString(state.resolve("clusters"), "shop.dev\t" + one + "\nshop-dev\t" + two + "\n");
+        StateDirectory shell = process();
+        shell.settle();
+        choose(three, "three");
+        assertThat(shell.currentDirectory()).contains(one);
+        assertThat(process().contexts().names()).containsExactly("shop-dev-2", "shop-dev", "three");
+        assertThat(process().contexts().directoryOf("shop-dev")).contains(two);
+    }
+
     private String choose(Path directory, String wish) {
         StateDirectory state = process();
         String name = state.contexts().add(directory, wish);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.internal.env.UserState;
 import org.ftqueue.internal.tls.Secrets;
 import org.ftqueue.tls.PemSource;
@@ -64,6 +65,7 @@ public final class ClusterDiscovery {
                 source("FTQ_PRIVATE_KEY"),
                 source("FTQ_AUTHORITY"),
                 variable("FTQ_ACCESS_KEY")
+                        .filter(text -> !UserSecret.isOne(text))
                         .map(keyOrFile -> UserState.path(keyOrFile, variables).toString()),
                 variable("FTQ_CLUSTER_NAME"));
         return nodes.stream().map(node -> node.as(identity)).toList();

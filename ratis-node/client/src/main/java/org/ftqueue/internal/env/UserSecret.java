@@ -48,6 +48,11 @@ public final class UserSecret {
         return new UserSecret(PREFIX + HexFormat.of().formatHex(random, 0, RANDOM_BYTES));
     }
 
+    /** Returns whether a value is a secret. {@code FTQ_ACCESS_KEY} may hold one for HTTP callers; clients that send a proof ignore it. */
+    public static boolean isOne(String value) {
+        return value.strip().startsWith(PREFIX);
+    }
+
     /** Returns the file with the secret of this process's user, which need not exist. */
     public static Path file() {
         return UserState.directory(System.getenv()).resolve("secret");

@@ -24,7 +24,8 @@ public final class EnvironmentSecrets {
     /** Stands in place of a secret in a stored failure. */
     public static final String HIDDEN = "[secret]";
 
-    private static final Pattern ACCESS_KEY = Pattern.compile("(" + AccessKey.PREFIX + "|" + UserSecret.PREFIX + ")[0-9a-f_]+");
+    private static final Pattern ACCESS_KEY =
+            Pattern.compile("(" + AccessKey.PREFIX + "|" + UserSecret.PREFIX + ")[0-9a-f_]+");
 
     /** The password before the host of a URL, or among its parameters. */
     private static final List<Pattern> URL_PASSWORDS = List.of(

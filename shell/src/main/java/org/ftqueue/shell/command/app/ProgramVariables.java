@@ -68,7 +68,11 @@ final class ProgramVariables {
                 "AWS_EC2_METADATA_DISABLED", "true",
                 "AWS_CONFIG_FILE", "/dev/null",
                 "AWS_SHARED_CREDENTIALS_FILE", "/dev/null"));
-        requiredSecret().ifPresent(secret -> variables.put("AWS_SESSION_TOKEN", secret.text()));
+        if (variables.getOrDefault("FTQ_API", "").startsWith("http://")) {
+            requiredSecret()
+                    .ifPresent(secret -> List.of("AWS_SESSION_TOKEN", ClusterChoice.KEY_VARIABLE)
+                            .forEach(name -> variables.put(name, secret.text())));
+        }
         variables.put("FTQ_URL_SECRET", URL_SECRET);
         variables.put("FTQ_APP_DIR", directory.toString());
         variables.put("FTQ_SCRIPT_DIR", beside.toString());
