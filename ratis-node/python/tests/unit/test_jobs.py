@@ -29,6 +29,7 @@ class JobBytesTest(unittest.TestCase):
             "command-give-back-forgetting": commands.release(LEASE, delay=5, reason="boom", forget_calls=True),
             "command-keep-done": commands.configure(1, keep_done=60),
             "command-push-unique": commands.push(1, "ok", unique="k", replace=True, batch="b"),
+            "command-push-until-done": commands.push(1, "ok", unique="k", until="done"),
             "command-open-batch": commands.open_batch("b", "jobs", "ok", within=60, parent="p", always=True),
             "command-open-batch-all-done": commands.open_batch("b", "jobs", "ok", within=60, parent="p", group="acme"),
             "command-close-batch-always": commands.close_batch_always("b"),

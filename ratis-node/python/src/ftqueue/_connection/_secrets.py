@@ -35,7 +35,7 @@ def hide(text: str) -> str:
 
 
 def _spellings(secret: str) -> str:
-    """Returns a pattern for the secret, in which any character but a letter or digit of ASCII may be escaped as in a URL or a string."""
+    """Finds the secret, also where a character other than a letter or digit of ASCII is escaped as in a URL or a string."""
     parts = re.split("([^0-9A-Za-z])", secret, maxsplit=_MOST_ESCAPED)
     return "".join(_escapes(part) if at % 2 else re.escape(part) for at, part in enumerate(parts))
 

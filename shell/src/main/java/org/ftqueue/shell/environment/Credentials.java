@@ -1,5 +1,6 @@
 package org.ftqueue.shell.environment;
 
+import org.ftqueue.internal.env.UserSecret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -64,7 +65,7 @@ public record Credentials(
             throw Failure.configuration(variable + " holds text, and a context remembers the paths of files; put the"
                     + " text into a file, or name the cluster with FTQ_CONNECT");
         }
-        return value.isEmpty() ? Optional.empty() : Optional.of(HomePath.of(value, environment.variables()));
+        return value.isEmpty() || UserSecret.isOne(value) ? Optional.empty() : Optional.of(HomePath.of(value, environment.variables()));
     }
 
     /** These, completed by the others. A certificate with its private key needs no access key. */

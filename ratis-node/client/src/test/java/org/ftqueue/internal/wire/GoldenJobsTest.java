@@ -65,6 +65,8 @@ class GoldenJobsTest {
                 "command-push-unique",
                 new QueueCommand.Push(
                         QUEUE, List.of(OK), PushOptions.NONE.replacing(KEY).inBatch(NAME)),
+                "command-push-until-done",
+                new QueueCommand.Push(QUEUE, List.of(OK), PushOptions.NONE.uniqueUntilDone(KEY)),
                 "command-keep-done",
                 QueueCommand.Configure.keepDone(QUEUE, 60_000),
                 "command-schedule-options",
