@@ -27,7 +27,7 @@ const NOT_EXECUTED = [408, 429, 503];
 const UNKNOWN = [undefined, 502, 504];
 
 /**
- * In a test, the requests so far. Without FTQ_API, a test of Node, Jest or Vitest reaches no cluster.
+ * In a test, the requests so far. A test reaches a cluster only if FTQ_IN_MEMORY is 'false'.
  * @type {{method: string, path: string, body: unknown}[]}
  */
 export const sent = [];
@@ -72,6 +72,7 @@ function describe(error) {
  * @returns {Promise<string[]>}
  */
 export async function push(queue, jobs, key = randomUUID()) {
+  if (Array.isArray(jobs) && jobs.length === 0) return [];
   const inTest = { ids: [jobs].flat().map(() => randomUUID()) };
   return (await request("POST", `${pathOf(queue)}/jobs`, { body: jobs, key, inTest })).ids;
 }
@@ -116,15 +117,17 @@ export async function* jobs(queue, state) {
 }
 
 /**
- * Pushes the follow-up once, when the jobs that `fill` has pushed with this `batch` are done. If `fill` throws, the batch stays open.
- * @param {string} name
+ * Pushes the follow-up once, when the jobs that `fill` has pushed with this `batch` are done. Returns the batch's new name.
+ * If `fill` throws, the batch stays open.
  * @param {Push} followUp
  * @param {(batch: string) => Promise<unknown>} fill
  */
-export async function afterBatch(name, followUp, fill) {
+export async function afterBatch(followUp, fill) {
+  const name = randomUUID();
   await request("PUT", pathOf(name, "batches"), { body: { followUp } });
   await fill(name);
   await request("POST", `${pathOf(name, "batches")}/close`);
+  return name;
 }
 
 /** @type {(name: string) => Promise<Batch>} */
@@ -140,9 +143,9 @@ const pathOf = (name, kind = "queues") => `/v1/${kind}/${encodeURIComponent(name
  * @param {{body?: unknown, key?: string, once?: boolean, inTest?: object}} options
  */
 async function request(method, path, { body, key, once = false, inTest = {} } = {}) {
-  const { FTQ_API, FTQ_ACCESS_KEY, NODE_ENV, NODE_TEST_CONTEXT } = process.env;
-  if (!FTQ_API && (NODE_TEST_CONTEXT || NODE_ENV === "test")) {
-    if (method === "GET") throw new Error(`a test has no cluster to answer GET ${path}; mock this call, or set FTQ_API`);
+  const { FTQ_API, FTQ_ACCESS_KEY, FTQ_IN_MEMORY, NODE_TEST_CONTEXT, JEST_WORKER_ID, VITEST } = process.env;
+  if (FTQ_IN_MEMORY ? FTQ_IN_MEMORY === "true" : NODE_TEST_CONTEXT || JEST_WORKER_ID || VITEST) {
+    if (method === "GET") throw new Error(`a test has no cluster to answer GET ${path}; mock this call, or set FTQ_IN_MEMORY=false`);
     sent.push({ method, path, body });
     return inTest;
   }

@@ -34,7 +34,7 @@ def write_once(name):
 @task
 def fans_out_once():
     def fill():
-        with after_batch(write, "of a job", "last") as batch:
+        with after_batch(write, "last") as batch:
             enqueue_many(using(write, batch=batch), [["a"], ["b"]])
 
     once("fill", fill)
@@ -100,20 +100,20 @@ class Cases:
         self.assertEqual((self.jobs.run_due(), written()), (1, ["late"]))
 
     def test_a_follow_up_waits_for_its_members(self):
-        with transaction.atomic(), after_batch(write, "b", "last") as batch:
+        with transaction.atomic(), after_batch(write, "last") as batch:
             enqueue_many(using(write, batch=batch), [("a",), {"name": "b"}])
             using(write, batch=batch).using(run_after=timezone.now() + timedelta(hours=1)).enqueue("c")
         self.assertEqual((self.jobs.run_due(), self.jobs.run(), written()), (2, 2, ["a", "b", "c", "last"]))
 
     def test_a_failed_member_blocks_a_batch_unless_it_comes_always(self):
         for kind in (after_batch, after_batch_always):
-            with kind(write, kind.__name__, kind.__name__) as batch:
+            with kind(write, kind.__name__) as batch:
                 using(fails, batch=batch).enqueue()
             self.assertRaisesRegex(KeyError, "on purpose", self.jobs.run)
         self.assertEqual((self.jobs.run(), written()), (1, ["after_batch_always"]))
 
     def test_a_member_that_comes_after_the_closing_is_refused(self):
-        with after_batch(write, "b", "last") as batch:
+        with after_batch(write, "last") as batch:
             pass
         self.assertRaisesRegex(RejectedError, "BATCH_CLOSED", using(write, batch=batch).enqueue, "late")
 
@@ -146,10 +146,14 @@ class UnderTransactionTestCase(Cases, TransactionTestCase):
     pass
 
 
+# DjangoIT checks that it does not reach the cluster.
+write.enqueue("while the tests are collected")
+
+
 class WithoutABlock(TransactionTestCase):
     def test_a_task_goes_nowhere(self):
         write.enqueue("direct")
-        with transaction.atomic(), after_batch(write, "b", "last"):
+        with transaction.atomic(), after_batch(write, "last"):
             write.enqueue("row")
         with transaction.get_connection().cursor() as cursor:
             self.assertEqual(cursor.execute("SELECT count(*) FROM ftq_outbox").fetchone(), (0,))

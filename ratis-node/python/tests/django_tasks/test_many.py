@@ -22,17 +22,18 @@ def note(value):
 
 
 @task(backend="plain")
-def fans_out(name):
-    once("fill", lambda: fill(name))
+def fans_out():
+    once("fill", fill)
 
 
-def fill(name, backend="plain", members=nullcontext):
-    with after_batch(note.using(backend=backend), name, "last") as batch, members():
+def fill(backend="plain", members=nullcontext):
+    with after_batch(note.using(backend=backend), "last") as batch, members():
         enqueue_many(using(note, batch=batch).using(backend=backend), [[1], [2], [3]])
+    return batch
 
 
 async def fill_async():
-    with after_batch(note, "async", "last") as batch:
+    with after_batch(note, "last") as batch:
         for value in (1, 2, 3):
             await using(note, batch=batch).aenqueue(value)
 
@@ -53,13 +54,13 @@ class ManyTest(WithQueues):
         ran.clear()
 
     def test_a_batch_is_filled_in_each_place(self):
-        places = {"outside": lambda: fill("outside"), "once": lambda: fans_out.enqueue("once")}
-        places["always rows"] = lambda: fill("always rows", "postgresql")
-        places["no rows"] = transaction.atomic(lambda: fill("no rows", "default"))
+        places = {"outside": fill, "once": fans_out.enqueue}
+        places["always rows"] = lambda: fill("postgresql")
+        places["no rows"] = transaction.atomic(lambda: fill("default"))
         places["async"] = async_to_sync(fill_async)
         for alias in connections:
-            places[f"in {alias}"] = transaction.atomic(alias)(lambda alias=alias: fill(f"in {alias}"))
-            places[f"members in {alias}"] = lambda alias=alias: fill(f"of {alias}", members=lambda: transaction.atomic(alias))
+            places[f"in {alias}"] = transaction.atomic(alias)(fill)
+            places[f"members in {alias}"] = lambda alias=alias: fill(members=lambda: transaction.atomic(alias))
         for name, place in places.items():
             with self.subTest(name):
                 place()
@@ -67,25 +68,25 @@ class ManyTest(WithQueues):
 
     def test_rows_trickle_into_a_queue_that_is_smaller_than_they(self):
         self.client.configure("default", max_items=2)
-        transaction.atomic(fill)("limited")
+        transaction.atomic(fill)()
         self.assert_follows_its_members()
 
     def test_without_the_outbox_a_batch_that_has_lost_members_stays_open(self):
         self.client.configure("default", max_items=2)
         with self.assertLogs("ftqueue", "ERROR") as logged:
-            transaction.atomic(fill)("incomplete", "default")
-        self.assertEqual(self.client.batches.show("incomplete").state, "open")
+            batch = transaction.atomic(fill)("default")
+        self.assertEqual(self.client.batches.show(batch).state, "open")
         self.assertIn("stays open", logged.output[-1])
 
     def test_a_rollback_drops_the_whole_batch(self):
         with suppress(KeyError), transaction.atomic():
-            fill("rolled back")
+            fill()
             raise KeyError
         self.assertEqual((row_count(), self.client.size("default")), (0, 0))
 
     def test_a_batch_with_rows_in_two_databases_is_not_closed(self):
         with self.assertRaisesRegex(RuntimeError, "one database"), transaction.atomic("sqlite"):
-            fill("two databases", members=transaction.atomic)
+            fill(members=transaction.atomic)
 
     def test_many_calls_are_few_pushes_with_their_own_ids(self):
         results = enqueue_many(note, [["x" * 400_000], {"value": "y" * 400_000}, ["z" * 400_000], [4]])

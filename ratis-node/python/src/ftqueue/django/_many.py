@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any
+from uuid import uuid4
 
 from django.tasks import Task, TaskResult
 from django.utils.json import normalize_json
@@ -39,21 +40,21 @@ def _arguments(call: object) -> Arguments:
 
 
 @contextmanager
-def after_batch(task: Task, batch: str, /, *args: object, **kwargs: object) -> Iterator[str]:
-    """Opens a batch whose follow-up is this call of the task, and yields its name. The block closes it, unless the block raises.
+def after_batch(task: Task, /, *args: object, **kwargs: object) -> Iterator[str]:
+    """Opens a batch whose follow-up is this call of the task, and yields its new name. The block closes it, unless it raises.
 
     `using(member, batch=name)` adds members. The call runs only if all are done. In a transaction, all commits with the data.
     """
-    yield from _batch(task, batch, (args, kwargs), always=False)
+    yield from _batch(task, (args, kwargs), always=False)
 
 
 @contextmanager
-def after_batch_always(task: Task, batch: str, /, *args: object, **kwargs: object) -> Iterator[str]:
+def after_batch_always(task: Task, /, *args: object, **kwargs: object) -> Iterator[str]:
     """As `after_batch`, but the call also runs if members have failed, and after 30 days."""
-    yield from _batch(task, batch, (args, kwargs), always=True)
+    yield from _batch(task, (args, kwargs), always=True)
 
 
-def _batch(task: Task, name: str, arguments: Arguments, *, always: bool) -> Iterator[str]:
+def _batch(task: Task, arguments: Arguments, *, always: bool) -> Iterator[str]:
     backend = task.get_backend()
     if not isinstance(backend, Backend):
         raise TypeError(f"TASKS[{task.backend!r}] has no batches; they need the backend 'ftqueue.django.Backend', also in tests")
@@ -63,6 +64,8 @@ def _batch(task: Task, name: str, arguments: Arguments, *, always: bool) -> Iter
         raise ValueError("the follow-up of a batch has no options but its group; leave the others out of using")
     call = Call(task.module_path, normalize_json(arguments[0]), normalize_json(arguments[1]))
     _registry.require_fit(task, call)
+    # With a name that was used before, the members would be refused after their transaction has committed.
+    name = f"{task.name[:40]}-{uuid4().hex}"
     _Open(backend.settings, name, task.queue_name, _values.for_body(call).encode(), options.get("group"), always).store()
     yield name
     _Close(backend.settings, name).store()

@@ -1,5 +1,6 @@
 """Keeps the tasks of Django's tests away from every cluster, as their data is kept away from the real database."""
 
+import os
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -12,9 +13,10 @@ _memories = [MemoryJobs(lambda item: None, Faults(twice=False, interrupt_after=F
 
 
 def current(under_test_runner: bool) -> MemoryJobs | None:
-    """Returns None if jobs go to the cluster. Django's runner and pytest-django both call `setup_test_environment`."""
+    """Returns None if jobs go to the cluster. Django's runner calls `setup_test_environment`; pytest sets its variable."""
     state = getattr(sys.modules.get("django.test.utils"), "_TestState", None)
-    return _memories[-1] if len(_memories) > 1 or (under_test_runner and hasattr(state, "saved_data")) else None
+    is_test = hasattr(state, "saved_data") or "PYTEST_VERSION" in os.environ
+    return _memories[-1] if len(_memories) > 1 or (under_test_runner and is_test) else None
 
 
 @contextmanager

@@ -382,11 +382,11 @@ class JsonApiIT {
     void theModuleForNodeSteersAQueueAndLeavesItAloneInATest(@TempDir Path home) throws Exception {
         Path script = Path.of("src/test/route/steer.mjs").toAbsolutePath();
         try (SqsPrograms programs = new SqsPrograms(home, api.endpoint())) {
-            programs.set("NODE_ENV", "test");
-            programs.set("FTQ_API", "");
+            programs.set("JEST_WORKER_ID", "1");
+            programs.set("FTQ_API", api.endpoint());
             assertThat(programs.start("node", script, queue).finish()).contains("{\"sent\":6}");
 
-            programs.set("FTQ_API", api.endpoint());
+            programs.set("FTQ_IN_MEMORY", "false");
             assertThat(programs.start("node", script, queue).finish())
                     .contains("{\"listed\":150,\"size\":151,\"paused\":true,\"pending\":150,", "\"purged\":151");
         }

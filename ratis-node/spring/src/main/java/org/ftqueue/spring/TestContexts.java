@@ -15,7 +15,7 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
-/** Keeps a test away from the cluster of {@code ftq local start}. Only Spring's test context loads this class. */
+/** Keeps a test away from the cluster of {@code ftq local start} or of an exported variable. Only Spring's test context loads this class. */
 final class TestContexts implements ContextCustomizerFactory {
     private static final String IN_MEMORY = "ftqueue.in-memory";
 
@@ -42,9 +42,7 @@ final class TestContexts implements ContextCustomizerFactory {
                             IN_MEMORY,
                             "ftqueue.connect",
                             "ftqueue.connect[0]",
-                            "ftqueue.context",
-                            "FTQ_CONNECT",
-                            "FTQ_CONTEXT")
+                            "ftqueue.context")
                     .map(environment::getProperty)
                     .noneMatch(StringUtils::hasText)) {
                 boolean hasKit = ClassUtils.isPresent("org.ftqueue.testing.InMemoryFtq", context.getClassLoader());

@@ -32,7 +32,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A test that says nothing about FTQueue. The build hides the variables that would name a cluster. */
+/** A test that says nothing about FTQueue. */
 @SpringBootTest(classes = TestContextsTest.Application.class)
 class TestContextsTest {
     static {
@@ -182,5 +182,12 @@ class TestContextsTest {
                 .run(context -> assertThatThrownBy(
                                 () -> context.getBean(FtqTemplate.class).push("mail", "a"))
                         .hasMessageContaining("127.0.0.1:1"));
+    }
+
+    @Test
+    void anExportedVariableNamesNoClusterForATest() {
+        underTest()
+                .withPropertyValues("FTQ_CONNECT=127.0.0.1:1", "FTQ_CONTEXT=prod")
+                .run(context -> assertThat(context).hasSingleBean(InMemoryFtq.class));
     }
 }
