@@ -94,6 +94,7 @@ class HaltStepsIT {
             first=$(dirname $(grep -l 'ordered by this node: yes' local/data/*/halt.txt))
             others=$(ls -d local/data/* | grep -vx $first)
             ftq recover $first $others $options --apply --yes
+            if ftq local start; then exit 1; fi
             mv $others .
             ftq local start || echo "two are empty: $?"
             for node in $others; do ftq local add; ftq local remove ${node##*/} --yes; done

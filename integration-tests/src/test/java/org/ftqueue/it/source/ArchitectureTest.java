@@ -101,8 +101,8 @@ class ArchitectureTest {
                     env: VALUES TLS internal.env
                     certificate: ENV
                     config: VALUES TEXT TLS
-                    records: VALUES ENV TEXT schedule
-                    view: VALUES WIRE
+                    records: VALUES WIRE ENV TEXT schedule
+                    view: VALUES WIRE TEXT
                     observe: VALUES TEXT
                     observe.failure: VALUES WIRE TEXT
                     admin: VALUES WIRE TLS client internal.connection internal.env

@@ -16,6 +16,12 @@ public final class StoredClusterId {
 
     /** Empty before the cluster is founded, and while the directories disagree, as they do during a recovery. */
     public static Optional<UUID> of(ClusterConfig config) {
+        Set<UUID> ids = all(config);
+        return ids.size() == 1 ? Optional.of(ids.iterator().next()) : Optional.empty();
+    }
+
+    /** Returns the ids of all directories that have one. */
+    public static Set<UUID> all(ClusterConfig config) {
         Set<UUID> ids = new HashSet<>();
         for (NodeConfig node : config.nodes()) {
             try {
@@ -24,6 +30,6 @@ public final class StoredClusterId {
                 // The node says so when it is started; the others can be used meanwhile.
             }
         }
-        return ids.size() == 1 ? Optional.of(ids.iterator().next()) : Optional.empty();
+        return ids;
     }
 }

@@ -72,10 +72,10 @@ final class JobProducer implements UserThreads.User {
     }
 
     private JobOptions withKey(JobOptions options, SplittableRandom random) {
-        String key = "k" + random.nextInt(UNIQUE_KEYS);
+        // Few keys, since a job runs only briefly.
         return keysCanLast && random.nextInt(3) == 0
-                ? options.uniqueUntilDone(key)
-                : options.uniqueBy(key, random.nextBoolean());
+                ? options.uniqueUntilDone("k" + random.nextInt(2))
+                : options.uniqueBy("k" + random.nextInt(UNIQUE_KEYS), random.nextBoolean());
     }
 
     /** Closes the current batch. */

@@ -27,12 +27,12 @@ public final class EnvironmentSecrets {
     private static final Pattern ACCESS_KEY =
             Pattern.compile("(" + AccessKey.PREFIX + "|" + UserSecret.PREFIX + ")[0-9a-f_]+");
 
-    /** The password before the host of a URL, or among its parameters. */
+    /** The password before the host of a URL, among its parameters, or in a connection string. */
     private static final List<Pattern> URL_PASSWORDS = List.of(
-            Pattern.compile("://[^\\s/:\"]*+:([^\\s/\"]+)@"), Pattern.compile("(?i)[?&;]password=([^\\s&;\"']+)"));
+            Pattern.compile("://[^\\s/:\"]*+:([^\\s/\"]+)@"), Pattern.compile("(?i)(?:\\bpassword|;pwd)=([^\\s&;\"']+)"));
 
     private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|(KEY|_PASS|_PWD)$");
+            Pattern.compile("(?i)SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|WEBHOOK|(KEY|PASS|_PWD|_DSN)(_V?[0-9]+)?$");
 
     /** The value says where a secret is. */
     private static final Pattern PATH_NAME = Pattern.compile("(?i)_(FILE|PATH|DIR|DIRECTORY)$");
@@ -42,6 +42,9 @@ public final class EnvironmentSecrets {
 
     /** How many characters of a secret are also found escaped. A pattern needs stack for each. */
     private static final int MOST_ESCAPED = 500;
+
+    /** Of forms and of shells, each as an alternative of a pattern. A shell's line may itself be in a string. */
+    private static final Map<String, String> OTHER_ESCAPES = Map.of(" ", "\\+|", "'", "\\\\?'(?:\"\\\\?'\"|\\\\{1,3}')\\\\?'|");
 
     private static final Pattern PERCENT_ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
 
@@ -64,6 +67,8 @@ public final class EnvironmentSecrets {
                                 : Stream.empty(),
                         urlPasswords(variable.getValue())
                                 .flatMap(url -> Stream.of(url.group(1), decoded(url.group(1))))))
+                // A request leaves out what follows a # in its URL.
+                .flatMap(secret -> Stream.of(secret, secret.split("#", 2)[0]).distinct())
                 .filter(secret -> secret.strip().length() >= SHORTEST_SECRET));
     }
 
@@ -86,7 +91,7 @@ public final class EnvironmentSecrets {
                 .replaceAll(escapes -> Matcher.quoteReplacement(URLDecoder.decode(escapes.group(), UTF_8)));
     }
 
-    /** Finds the secret, also where a character other than a letter or digit of ASCII is escaped as in a URL or a string. */
+    /** Finds the secret, also where a character other than a letter or digit of ASCII is escaped as in a URL, a string or a shell. */
     private static Pattern spellings(String secret) {
         StringBuilder pattern = new StringBuilder();
         int at = 0;
@@ -102,11 +107,11 @@ public final class EnvironmentSecrets {
     }
 
     private static String escapes(String sign) {
-        String inUrl = HexFormat.of().withPrefix("%").formatHex(sign.getBytes(UTF_8));
+        String ofBytes = HexFormat.of().withPrefix("(?:%|\\\\x)").formatHex(sign.getBytes(UTF_8));
         String inJson = sign.chars()
                 .mapToObj(unit -> "\\\\u" + HexFormat.of().toHexDigits((char) unit))
                 .collect(Collectors.joining());
-        return "(?:(?i:" + inUrl + "|" + inJson + ")|\\\\?" + Pattern.quote(sign) + (sign.equals(" ") ? "|\\+)" : ")");
+        return "(?:(?i:" + ofBytes + "|" + inJson + ")|" + OTHER_ESCAPES.getOrDefault(sign, "") + "\\\\?" + Pattern.quote(sign) + ")";
     }
 
     /** Returns the text with the placeholder for each secret. A second call changes nothing. */

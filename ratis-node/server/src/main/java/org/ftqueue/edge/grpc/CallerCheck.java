@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Caller;
 
@@ -53,7 +53,7 @@ final class CallerCheck implements ServerInterceptor {
         }
         CompletableFuture<Optional<String>> verdict =
                 user.check().refusal(Objects.requireNonNullElse(headers.get(CallOrigin.AUTHORIZATION), ""));
-        Supplier<ServerCall.Listener<Q>> start = () -> {
+        Function<ServerCall<Q, R>, ServerCall.Listener<Q>> start = begun -> {
             if (verdict.isCompletedExceptionally()) {
                 return refuse(call, Status.UNAVAILABLE.withDescription("the caller's user cannot be checked now"));
             } else if (verdict.join().isPresent()) {
@@ -62,14 +62,14 @@ final class CallerCheck implements ServerInterceptor {
                         Status.UNAUTHENTICATED.withDescription(verdict.join().get()));
             }
             user.served().run();
-            return next.startCall(call, headers);
+            return next.startCall(begun, headers);
         };
         if (verdict.isDone()) {
-            return start.get();
+            return start.apply(call);
         }
         LaterCall<Q> later = new LaterCall<>();
         var unused = verdict.whenCompleteAsync(
-                (why, failure) -> later.begin(start), Context.current().fixedContextExecutor(user.thread()));
+                (why, failure) -> later.begin(call, start), Context.current().fixedContextExecutor(user.thread()));
         return later;
     }
 

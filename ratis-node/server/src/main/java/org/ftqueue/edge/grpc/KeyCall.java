@@ -44,7 +44,7 @@ final class KeyCall<Q, R> extends LaterCall<Q> {
 
     private void known(
             Identity holder, Throwable refusal, BiFunction<Identity, ServerCall<Q, R>, ServerCall.Listener<Q>> start) {
-        begin(() -> {
+        begin(answers, call -> {
             if (refusal != null) {
                 keys.refused(origin, (RejectedException) refusal);
                 boolean definite = ((RejectedException) refusal).reason() == Reason.ACCESS_DENIED;
@@ -53,7 +53,7 @@ final class KeyCall<Q, R> extends LaterCall<Q> {
                 return new ServerCall.Listener<>() {};
             }
             release = keys.hold(holder, why -> thread.execute(() -> keyEnded(why)));
-            return start.apply(holder, answers);
+            return start.apply(holder, call);
         });
     }
 

@@ -1,10 +1,11 @@
 package org.ftqueue.edge.grpc;
 
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ServerCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A call that begins once its caller is known; its earlier events wait. Confined to the connection's thread. */
@@ -13,14 +14,24 @@ class LaterCall<Q> extends ServerCall.Listener<Q> {
     private ServerCall.@Nullable Listener<Q> service;
     private boolean over;
 
-    /** Starts the service, unless the call has ended. */
-    final void begin(Supplier<ServerCall.Listener<Q>> start) {
-        if (!over) {
-            ServerCall.Listener<Q> started = start.get();
-            service = started;
-            early.forEach(event -> event.accept(started));
-            early.clear();
+    /** Starts the service, unless the call has ended. No message is asked for until it listens: gRPC closes each one after its event. */
+    final <R> void begin(ServerCall<Q, R> call, Function<ServerCall<Q, R>, ServerCall.Listener<Q>> start) {
+        if (over) {
+            return;
         }
+        ServerCall.Listener<Q> started = start.apply(new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void request(int messages) {
+                if (service == null) {
+                    early.add(listener -> call.request(messages));
+                } else {
+                    call.request(messages);
+                }
+            }
+        });
+        service = started;
+        early.forEach(event -> event.accept(started));
+        early.clear();
     }
 
     /** Tells the service its last event. */

@@ -99,7 +99,7 @@ class DamagedMessagesTest {
     private static boolean decode(Method decoder, Message none, byte[] bytes) throws Exception {
         Object[] arguments = new Object[decoder.getParameterCount()];
         for (int i = 1; i < arguments.length; i++) {
-            arguments[i] = decoder.getParameterTypes()[i] == long.class ? (Object) 1L : Optional.empty();
+            arguments[i] = Map.<Class<?>, Object>of(long.class, 1L, boolean.class, false).getOrDefault(decoder.getParameterTypes()[i], Optional.empty());
         }
         try {
             arguments[0] = none.getParserForType().parseFrom(bytes);
@@ -118,8 +118,8 @@ class DamagedMessagesTest {
 
     private static Message whole(Message.Builder message) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (field.getName().equals("every_millis")) {
-                // It would replace the cron expression.
+            if (Set.of("every_millis", "push_until_done").contains(field.getName())) {
+                // One would replace the cron expression, and the other refuses 'replace'.
                 continue;
             } else if (field.isRepeated()) {
                 message.addRepeatedField(field, value(message, field));

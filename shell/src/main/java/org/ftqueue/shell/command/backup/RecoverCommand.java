@@ -240,7 +240,7 @@ public final class RecoverCommand extends ShellCommand {
     private static void report(Recovery recovery, Recovery.Recovered recovered, List<String> story, Invocation shell) {
         warn(
                 recovery.newest().id() + " is cluster " + recovered.clusterId()
-                        + " now. Start it, and add nodes to it. The earlier content of its directory is in "
+                        + " now. Start it alone, and add empty nodes to it; with their old data, the others would form the old cluster again. The earlier content of its directory is in "
                         + recovered.kept() + ".",
                 story,
                 shell);

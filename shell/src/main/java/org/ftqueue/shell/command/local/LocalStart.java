@@ -116,6 +116,7 @@ final class LocalStart extends ShellCommand implements Trait.StartsTemporary {
             cluster = cluster.withTls();
         }
         cluster = cluster.with(settings(flag -> true));
+        cluster.requireOneCluster();
         LocalCertificates.complete(cluster);
         Map<NodeId, Process> started = cluster.startDead(cluster.ids(), shell.environment());
         shell.state().repaired(Fault.Kind.DOWN, cluster.names(started.keySet()));
