@@ -198,7 +198,8 @@ public final class LocalUsers {
         return refused(", and this system does not name the owner of a connection;"
                 + " send the secret in " + UserSecret.file() + " in place of an access key: as a bearer token, as"
                 + " AWS_SESSION_TOKEN, or in the line protocol's 'key'. In a browser, open the address that 'ftq console'"
-                + " prints. ftq and the libraries need version 0.11.0, that file, and a connection without a proxy. If the file was removed, restart " + server);
+                + " prints. ftq and the libraries need version 0.11.0, that file, and a connection without a proxy. If the file was removed, restart "
+                + server);
     }
 
     private CompletableFuture<Optional<String>> lookUp(Owners known, SocketTable.Ends caller) {

@@ -38,11 +38,7 @@ final class TestContexts implements ContextCustomizerFactory {
         @Override
         public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
             ConfigurableEnvironment environment = context.getEnvironment();
-            if (Stream.of(
-                            IN_MEMORY,
-                            "ftqueue.connect",
-                            "ftqueue.connect[0]",
-                            "ftqueue.context")
+            if (Stream.of(IN_MEMORY, "ftqueue.connect", "ftqueue.connect[0]", "ftqueue.context")
                     .map(environment::getProperty)
                     .noneMatch(StringUtils::hasText)) {
                 boolean hasKit = ClassUtils.isPresent("org.ftqueue.testing.InMemoryFtq", context.getClassLoader());

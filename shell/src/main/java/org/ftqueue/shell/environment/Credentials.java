@@ -1,12 +1,12 @@
 package org.ftqueue.shell.environment;
 
-import org.ftqueue.internal.env.UserSecret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.internal.discovery.ContextFile;
+import org.ftqueue.internal.env.UserSecret;
 import org.ftqueue.internal.tls.PemContent;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.KeyFile;
@@ -65,7 +65,9 @@ public record Credentials(
             throw Failure.configuration(variable + " holds text, and a context remembers the paths of files; put the"
                     + " text into a file, or name the cluster with FTQ_CONNECT");
         }
-        return value.isEmpty() || UserSecret.isOne(value) ? Optional.empty() : Optional.of(HomePath.of(value, environment.variables()));
+        return value.isEmpty() || UserSecret.isOne(value)
+                ? Optional.empty()
+                : Optional.of(HomePath.of(value, environment.variables()));
     }
 
     /** These, completed by the others. A certificate with its private key needs no access key. */

@@ -213,8 +213,9 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
     /** Throws a {@link Failure} if the nodes' data is of several clusters, as after a recovery. Both could accept jobs. */
     public void requireOneCluster() {
         if (StoredClusterId.all(config).size() > 1) {
-            throw Failure.configuration("the nodes in " + root() + " have the data of different clusters; start only the recovered or"
-                    + " restored one with 'ftq local restart ID', and replace the others with 'ftq local add' and 'ftq local remove'");
+            throw Failure.configuration(
+                    "the nodes in " + root() + " have the data of different clusters; start only the recovered or"
+                            + " restored one with 'ftq local restart ID', and replace the others with 'ftq local add' and 'ftq local remove'");
         }
     }
 

@@ -29,10 +29,11 @@ public final class EnvironmentSecrets {
 
     /** The password before the host of a URL, among its parameters, or in a connection string. */
     private static final List<Pattern> URL_PASSWORDS = List.of(
-            Pattern.compile("://[^\\s/:\"]*+:([^\\s/\"]+)@"), Pattern.compile("(?i)(?:\\bpassword|;pwd)=([^\\s&;\"']+)"));
+            Pattern.compile("://[^\\s/:\"]*+:([^\\s/\"]+)@"),
+            Pattern.compile("(?i)(?:\\bpassword|;pwd)=([^\\s&;\"']+)"));
 
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|WEBHOOK|(KEY|PASS|_PWD|_DSN)(_V?[0-9]+)?$");
+    private static final Pattern SECRET_NAME = Pattern.compile(
+            "(?i)SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|CREDENTIAL|WEBHOOK|(KEY|PASS|_PWD|_DSN)(_V?[0-9]+)?$");
 
     /** The value says where a secret is. */
     private static final Pattern PATH_NAME = Pattern.compile("(?i)_(FILE|PATH|DIR|DIRECTORY)$");
@@ -44,7 +45,8 @@ public final class EnvironmentSecrets {
     private static final int MOST_ESCAPED = 500;
 
     /** Of forms and of shells, each as an alternative of a pattern. A shell's line may itself be in a string. */
-    private static final Map<String, String> OTHER_ESCAPES = Map.of(" ", "\\+|", "'", "\\\\?'(?:\"\\\\?'\"|\\\\{1,3}')\\\\?'|");
+    private static final Map<String, String> OTHER_ESCAPES =
+            Map.of(" ", "\\+|", "'", "\\\\?'(?:\"\\\\?'\"|\\\\{1,3}')\\\\?'|");
 
     private static final Pattern PERCENT_ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
 
@@ -111,7 +113,8 @@ public final class EnvironmentSecrets {
         String inJson = sign.chars()
                 .mapToObj(unit -> "\\\\u" + HexFormat.of().toHexDigits((char) unit))
                 .collect(Collectors.joining());
-        return "(?:(?i:" + ofBytes + "|" + inJson + ")|" + OTHER_ESCAPES.getOrDefault(sign, "") + "\\\\?" + Pattern.quote(sign) + ")";
+        return "(?:(?i:" + ofBytes + "|" + inJson + ")|" + OTHER_ESCAPES.getOrDefault(sign, "") + "\\\\?"
+                + Pattern.quote(sign) + ")";
     }
 
     /** Returns the text with the placeholder for each secret. A second call changes nothing. */

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Function;
 import org.ftqueue.internal.env.UserCheck;
 import org.ftqueue.internal.tls.Caller;
 

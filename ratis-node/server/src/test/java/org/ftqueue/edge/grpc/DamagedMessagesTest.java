@@ -99,7 +99,8 @@ class DamagedMessagesTest {
     private static boolean decode(Method decoder, Message none, byte[] bytes) throws Exception {
         Object[] arguments = new Object[decoder.getParameterCount()];
         for (int i = 1; i < arguments.length; i++) {
-            arguments[i] = Map.<Class<?>, Object>of(long.class, 1L, boolean.class, false).getOrDefault(decoder.getParameterTypes()[i], Optional.empty());
+            arguments[i] = Map.<Class<?>, Object>of(long.class, 1L, boolean.class, false)
+                    .getOrDefault(decoder.getParameterTypes()[i], Optional.empty());
         }
         try {
             arguments[0] = none.getParserForType().parseFrom(bytes);
