@@ -37,7 +37,7 @@ def hide(text: str) -> str:
 
 
 def _spellings(secret: str) -> str:
-    """Finds the secret, also where a character other than a letter or digit of ASCII is escaped as in a URL, a string or a shell."""
+    """Finds the secret, also where any character but a letter or digit of ASCII is escaped as in a URL, string or shell."""
     parts = re.split("([^0-9A-Za-z])", secret, maxsplit=_MOST_ESCAPED)
     return "".join(_escapes(part) if at % 2 else re.escape(part) for at, part in enumerate(parts))
 

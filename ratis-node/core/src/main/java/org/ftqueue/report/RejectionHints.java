@@ -62,7 +62,7 @@ public final class RejectionHints {
     private static final Pattern MOVED_ITEM = Pattern.compile("^item \\S+" + MOVED + "$");
     private static final Pattern STEP = Pattern.compile("^operation ([1-9]\\d{0,4}) of (\\d{1,5}): ");
     private static final Pattern NEEDS_RIGHT = Pattern.compile(
-            "(?s)^'(.{1,255}?)'(?: with key \\S{1,64})? needs the right '(\\w{1,32})' on queue (?:'(.{1,255})'|id (\\d{1,9}))(?:, since [a-z ]{1,80})?$");
+            "(?s)^'(.{1,255}?)'(?: with key \\S{1,64})? needs (?:a right|the right '(\\w{1,32})') on queue (?:'(.{1,255})'|id (\\d{1,9}))(?:, since [a-z ]{1,80})?$");
     private static final Pattern NO_QUEUE =
             Pattern.compile("(?s)there is no queue with (?:label '(.{1,255})'|id (-?\\d{1,9}+)(?!\\d))");
     private static final Pattern HIDDEN_QUEUE =
@@ -165,8 +165,9 @@ public final class RejectionHints {
             case ACCESS_DENIED ->
                 Optional.of(NEEDS_RIGHT.matcher(hint))
                         .filter(Matcher::matches)
-                        .flatMap(found ->
-                                queue(found, 3).map(queue -> new MissingRight(found.group(1), found.group(2), queue)));
+                        .flatMap(found -> queue(found, 3)
+                                .map(queue -> new MissingRight(
+                                        found.group(1), Objects.requireNonNullElse(found.group(2), "read"), queue)));
             case NO_SPACE ->
                 hint.contains(LARGEST_GROUP) ? Optional.of(new RejectionDetail.LargeGroup()) : Optional.empty();
             case QUEUE_EMPTY -> obstacle(hint);

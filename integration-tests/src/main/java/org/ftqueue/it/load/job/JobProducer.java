@@ -54,6 +54,11 @@ final class JobProducer implements UserThreads.User {
             drain();
         }
         push(queue, batch.filter(name -> random.nextBoolean()), random);
+        if (keysCanLast && random.nextBoolean()) {
+            // A job runs only briefly, so it takes many pushes of one key to meet it then.
+            client.attempt(client.newJobs(
+                    queue, 1, 0, queues.anyGroup(queue, random), JobOptions.NONE.uniqueUntilDone("lasting")));
+        }
     }
 
     private void push(int queue, Optional<String> batch, SplittableRandom random) {
@@ -72,10 +77,10 @@ final class JobProducer implements UserThreads.User {
     }
 
     private JobOptions withKey(JobOptions options, SplittableRandom random) {
-        // Few keys, since a job runs only briefly.
+        String key = "k" + random.nextInt(UNIQUE_KEYS);
         return keysCanLast && random.nextInt(3) == 0
-                ? options.uniqueUntilDone("k" + random.nextInt(2))
-                : options.uniqueBy("k" + random.nextInt(UNIQUE_KEYS), random.nextBoolean());
+                ? options.uniqueUntilDone(key)
+                : options.uniqueBy(key, random.nextBoolean());
     }
 
     /** Closes the current batch. */
