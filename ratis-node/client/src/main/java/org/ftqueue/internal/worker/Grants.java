@@ -29,12 +29,17 @@ public final class Grants {
                 || !WORKER_RIGHTS.contains(missing.right())) {
             return why;
         }
-        String remedy = "; " + command(missing, String.join(",", WORKER_RIGHTS));
+        String remedy = ofWorker(missing);
         Outcome.Rejected given = refusal.rejection();
         return given.hint().contains("ftq access grant")
                 ? why
                 : new RejectedException(new Outcome.Rejected(
                         Optional.empty(), given.reason(), given.hint() + remedy, List.of(missing)));
+    }
+
+    /** Returns the text that follows the hint: a grant of all that a worker needs on that queue. */
+    public static String ofWorker(MissingRight missing) {
+        return "; " + command(missing, String.join(",", WORKER_RIGHTS));
     }
 
     private static String command(MissingRight missing, String rights) {

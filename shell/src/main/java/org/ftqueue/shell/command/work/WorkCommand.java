@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RejectionDetail.MissingRight;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkOptions;
@@ -21,6 +22,7 @@ import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.internal.text.Durations;
 import org.ftqueue.internal.text.ShellWord;
+import org.ftqueue.internal.worker.Grants;
 import org.ftqueue.shell.command.work.route.RemoteWorker;
 import org.ftqueue.shell.command.work.route.RouteAddress;
 import org.ftqueue.shell.command.work.route.RouteWorker;
@@ -302,7 +304,15 @@ public final class WorkCommand extends ShellCommand implements DashedWords, Trai
 
     /** Otherwise the worker would give items back for ever. */
     private static void requireQueue(Label label, Invocation shell) {
-        if (new Operations(shell).readNow(new Query.Id(label)).number() < 0) {
+        long id;
+        try {
+            id = new Operations(shell).readNow(new Query.Id(label)).number();
+        } catch (Failure failure) {
+            throw failure.detail(MissingRight.class)
+                    .map(missing -> failure.because(failure.getMessage() + Grants.ofWorker(missing)))
+                    .orElse(failure);
+        }
+        if (id < 0) {
             throw new Failure(
                     ExitCode.REJECTED,
                     "no queue has the label '" + label + "'; 'ftq queue create " + ShellWord.operands(label)
